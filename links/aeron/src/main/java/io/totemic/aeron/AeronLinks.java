@@ -342,7 +342,8 @@ public final class AeronLinks implements Links {
                 dataHandler = newDataAssembler();
             }
             awaited.send(this::hasRoom, this::sendAwaited, System.nanoTime());
-            return work + takeMoreIn(datagramsBefore) + sendMore();
+            final int taken = takeMoreIn(datagramsBefore);
+            return work + taken + tendEarlyRows(taken < DATAGRAMS_PER_DRIVE, nowNs) + sendMore();
         } catch (final RuntimeException | InternalError failure) {
             // An InternalError means that a sparse log has no space on its disk: the next driver uses another place.
             // Any other error concerns the JVM as a whole, and ends the node.
@@ -351,6 +352,17 @@ public final class AeronLinks implements Links {
             closeSession();
             return 1;
         }
+    }
+
+    /** Waiting counts as work, because it is shorter than a sleep. A late datagram may be in a socket that has more. */
+    private int tendEarlyRows(final boolean areSocketsEmpty, final long nowNs) {
+        if (!port.earlyRows().isWaiting()) {
+            return 0;
+        }
+        if (areSocketsEmpty) {
+            port.earlyRows().expire(nowNs);
+        }
+        return 1;
     }
 
     /** Looks after the files once a second. Returns false if their directory is gone, so that none can be added. */

@@ -213,7 +213,7 @@ final class AeronSession implements AutoCloseable {
                 .driverTimeoutMs(TimeUnit.NANOSECONDS.toMillis(CLIENT_LIVENESS_NS))
                 .reResolutionCheckIntervalNs(TIMER_INTERVAL_NS)
                 .receiveChannelEndpointSupplier((channel, dispatcher, status, context) -> new GuardedReceiveEndpoint(
-                        channel, dispatcher, status, context, port, clock, sender::get, logs))
+                        channel, dispatcher, status, context, port, clock, sender::get, logs, port.earlyRows()))
                 .sendChannelEndpointSupplier((channel, status, context) -> {
                     sender.set(new LinkSendEndpoint(channel, status, context, port));
                     return sender.get();

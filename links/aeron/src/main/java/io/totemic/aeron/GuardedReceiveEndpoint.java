@@ -38,6 +38,7 @@ final class GuardedReceiveEndpoint extends ReceiveChannelEndpoint {
     private final Supplier<LinkSendEndpoint> sender;
     private final DriverClock clock;
     private final LogReserve logs;
+    private final EarlyRows early;
     private final DataPacketDispatcher streams;
     private final DataHeaderFlyweight data = new DataHeaderFlyweight();
     private final SetupFlyweight setup = new SetupFlyweight();
@@ -55,13 +56,15 @@ final class GuardedReceiveEndpoint extends ReceiveChannelEndpoint {
             final LinkPort port,
             final DriverClock clock,
             final Supplier<LinkSendEndpoint> sender,
-            final LogReserve logs) {
+            final LogReserve logs,
+            final EarlyRows early) {
         super(channel, dispatcher, status, context);
         this.port = port;
         this.counters = port.counters();
         this.sender = sender;
         this.clock = clock;
         this.logs = logs;
+        this.early = early;
         streams = dispatcher;
     }
 
@@ -161,7 +164,8 @@ final class GuardedReceiveEndpoint extends ReceiveChannelEndpoint {
             if (port.reader().areCopiesArriving()) {
                 insertEach(row);
             } else {
-                insert(frames, row);
+                final InetSocketAddress from = source;
+                early.offer(frames, row, (inOrder, bytes) -> insert(inOrder, bytes, from), clock.realNs());
             }
         }
         return row;
@@ -175,17 +179,17 @@ final class GuardedReceiveEndpoint extends ReceiveChannelEndpoint {
             // Heartbeats and padding are a header alone, at the end of their row.
             final int bytes = aligned == 0 ? row - at : Math.min(aligned, row - at);
             single.wrap(frames, at, bytes);
-            insert(single, bytes);
+            insert(single, bytes, source);
             at += bytes;
         }
     }
 
-    private void insert(final UnsafeBuffer row, final int bytes) {
+    private void insert(final UnsafeBuffer row, final int bytes, final InetSocketAddress from) {
         data.wrap(row);
-        if (super.onDataPacket(data, row, bytes, source, 0) == 0) {
+        if (super.onDataPacket(data, row, bytes, from, 0) == 0) {
             // Aeron ignores a sender for a second after it has given up on it.
             streams.removeCoolDown(data.sessionId(), data.streamId());
-            super.onDataPacket(data, row, bytes, source, 0);
+            super.onDataPacket(data, row, bytes, from, 0);
         }
     }
 

@@ -54,6 +54,7 @@ final class LinkPort implements AutoCloseable {
     /** A link that was removed is read for this time, because peers remove it a moment later. */
     private static final long RETIRED_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
+    private final EarlyRows earlyRows = new EarlyRows();
     private final LinkHost host;
     private final LinkCounters counters;
     private final SocketWatch watch;
@@ -223,6 +224,10 @@ final class LinkPort implements AutoCloseable {
         return candidates.length == 0 ? SessionIds.NOBODY : candidates[0];
     }
 
+    EarlyRows earlyRows() {
+        return earlyRows;
+    }
+
     /** Maximum length of a datagram at the moment, in bytes without the headers of IP and UDP. */
     int datagramBytes() {
         return links.length == 1 && links[0].paths() != null ? links[0].paths().usableBytes() : narrowestBytes;
@@ -230,6 +235,7 @@ final class LinkPort implements AutoCloseable {
 
     /** Forgets the sessions of an Aeron instance that has ended. */
     void forgetSessions() {
+        earlyRows.clear();
         routes.clear();
     }
 

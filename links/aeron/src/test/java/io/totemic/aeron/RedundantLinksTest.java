@@ -62,6 +62,7 @@ final class RedundantLinksTest {
     private final List<Integer> received = new ArrayList<>();
     private LinkState state;
     private boolean isSplittingRows;
+    private boolean isSwapping;
     private int keyOfSecond = 1;
 
     /** If set, it gets what node 1 sends on link 1, and returns the answer or null. */
@@ -128,6 +129,10 @@ final class RedundantLinksTest {
     }
 
     private void pass(final int link, final int to) throws IOException {
+        if (isSwapping) {
+            passBackwards(link, to);
+            return;
+        }
         while (relays[link][to].receive(datagram.clear()) != null) {
             datagram.flip();
             if (isSplittingRows && link == 0 && datagram.remaining() == 3 * WITH_HEADER_BYTES) {
@@ -142,6 +147,40 @@ final class RedundantLinksTest {
                 relays[link][3 - to].send(datagram, new InetSocketAddress(address(link, to), PORT + link));
             }
         }
+    }
+
+    /** Each datagram overtakes those that wait with it. The node runs between them, as it would on a slow path. */
+    private void passBackwards(final int link, final int to) throws IOException {
+        final List<ByteBuffer> waiting = new ArrayList<>();
+        while (relays[link][to].receive(datagram.clear()) != null) {
+            waiting.addFirst(ByteBuffer.allocate(datagram.flip().remaining())
+                    .put(datagram)
+                    .flip());
+        }
+        for (final ByteBuffer each : waiting) {
+            nodes.get(to - 1).drive();
+            relays[link][3 - to].send(each, new InetSocketAddress(address(link, to), PORT + link));
+        }
+    }
+
+    @Test
+    void shouldLoseNothingOnAPathThatReordersOnceItHasNoticedThat() throws IOException {
+        start(LinkMode.PASSIVE, 0);
+        awaitState(0, LinkStatus.State.UP);
+        isSwapping = true;
+
+        for (int value = 0; value < 400; value += 2) {
+            for (final int each : List.of(value, value + 1)) {
+                nodes.get(0).multicastData(LinkBench.frame(each, 1400), 0, 1400);
+                nodes.get(0).drive();
+            }
+            final int last = value + 1;
+            await(() -> received.contains(last));
+        }
+
+        assertThat(received)
+                .isSorted()
+                .endsWith(2, IntStream.range(3, 400).boxed().toArray(Integer[]::new));
     }
 
     private void awaitState(final int link, final LinkStatus.State expected) throws IOException {
