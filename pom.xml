@@ -58,6 +58,7 @@
     <module>bootstrap</module>
     <module>integrations/pekko-coordination</module>
     <module>integrations/corosync-ipc</module>
+    <module>libraries/netty</module>
     <module>http-management</module>
     <module>simulation</module>
     <module>integrations/spring-boot</module>
@@ -111,6 +112,8 @@
     <!-- BSD-3-Clause and Apache-2.0; only for the kit's agent. Not managed: Pekko Remote brings its own ASM. -->
     <asm.version>9.11.1</asm.version>
     <byte-buddy.version>1.18.18</byte-buddy.version>
+    <!-- Apache-2.0. Relocated by totemic-netty, and not managed: the examples with Spring have their own. -->
+    <netty.version>4.2.22.Final</netty.version>
     <jna.version>5.19.1</jna.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
@@ -184,6 +187,7 @@
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-bootstrap</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-corosync-ipc</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-pekko-coordination</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.totemic</groupId><artifactId>totemic-netty</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-http-management</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-simulation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-spring-boot</artifactId><version>${project.version}</version></dependency>
@@ -325,6 +329,7 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-assembly-plugin</artifactId><version>3.8.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-shade-plugin</artifactId><version>3.6.2</version></plugin>
         <plugin><groupId>de.dentrassi.maven</groupId><artifactId>rpm</artifactId><version>1.13.0</version></plugin>
         <!-- LGPL-3.0, used only by the build. Sets git.commit.id, unless the sources come without Git. -->
         <plugin>

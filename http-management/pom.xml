@@ -18,6 +18,7 @@
 
   <dependencies>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-bootstrap</artifactId></dependency>
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-netty</artifactId></dependency>
     <!-- Named here, so that in an application it is nearer than the old Agrona of Pekko Cluster. -->
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
     <!-- Named here, so that it is nearer than the old one of Pekko Management. -->

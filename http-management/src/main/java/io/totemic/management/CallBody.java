@@ -6,16 +6,10 @@ package io.totemic.management;
 
 import io.totemic.clientprotocol.Limits;
 import io.totemic.management.server.CallHandler;
-import io.totemic.management.server.ParserRoom;
 import io.totemic.memory.ClientBudget;
 import java.io.ByteArrayOutputStream;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
-import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.Connection;
@@ -57,20 +51,6 @@ final class CallBody {
         return announcedBytes > mostBytes ? Optional.of(tooLarge()) : Optional.empty();
     }
 
-    /** Passes the bytes of an entity on. Completes with null if they were whole, and otherwise with their failure. */
-    static CompletionStage<Throwable> read(
-            final HttpEntity entity, final Consumer<ByteString> receiver, final ActorSystem<?> system) {
-        if (entity instanceof HttpEntity.Strict strict) {
-            receiver.accept(strict.getData());
-            return CompletableFuture.completedFuture(null);
-        }
-        return entity.withSizeLimit(RequestBodies.DROPPED_MAX_BYTES)
-                .getDataBytes()
-                .completionTimeout(CallHandler.BODY_WITHIN)
-                .runForeach(receiver::accept, system)
-                .handleAsync((done, failure) -> failure, Runnable::run);
-    }
-
     void add(final ByteString more) {
         length += more.size();
         if (kept != null && length <= mostBytes && account.tryTake((long) COPIES_WHILE_ARRIVING * more.size())) {
@@ -98,11 +78,8 @@ final class CallBody {
     }
 
     private HttpResponse refusalAfter(final Throwable failure) {
-        if (length > mostBytes || RequestBodies.isTooLarge(failure)) {
+        if (length > mostBytes) {
             return tooLarge();
-        }
-        if (failure instanceof ParserRoom.NoRoomException) {
-            return noRoom();
         }
         return failure instanceof TimeoutException
                 ? JsonAnswers.error(

@@ -90,6 +90,11 @@ final class ClientRoutes implements CallHandler, AutoCloseable {
         }
 
         @Override
+        public boolean isRefused() {
+            return refusal.isPresent();
+        }
+
+        @Override
         public void add(final ByteString bytes) {
             if (refusal.isEmpty()) {
                 body.add(bytes);
@@ -167,7 +172,6 @@ final class ClientRoutes implements CallHandler, AutoCloseable {
     private final Credentials credentials;
     private final boolean isWritable;
     private final ClientBudget budget;
-    private final RequestBudget responses;
     private final CallRecords records;
 
     /** Without a gateway, all requests are refused. */
@@ -184,7 +188,6 @@ final class ClientRoutes implements CallHandler, AutoCloseable {
         isWritable = RouteGuard.isWritable(system, access);
         records = new CallRecords(meter);
         meter.readTokensFrom(credentials::usesOfClientTokens);
-        responses = new RequestBudget(system, budget);
     }
 
     /** As the OpenAPI document has them. */
@@ -194,7 +197,8 @@ final class ClientRoutes implements CallHandler, AutoCloseable {
                 .toList();
     }
 
-    static boolean serves(final HttpRequest request) {
+    @Override
+    public boolean serves(final HttpRequest request) {
         return pathOf(request).startsWith(PREFIX);
     }
 
@@ -205,39 +209,15 @@ final class ClientRoutes implements CallHandler, AutoCloseable {
     }
 
     @Override
-    public String prefix() {
-        return PREFIX;
-    }
-
-    @Override
     public List<String> headers() {
         return HEADERS;
     }
 
     @Override
     public Arrival onHead(final HttpRequest request, final long announcedBytes, final ConnectionRoom room) {
-        return begin(request, announcedBytes, room);
-    }
-
-    private Request begin(final HttpRequest request, final long announcedBytes, final ConnectionRoom room) {
         final Request arrival = new Request(request, announcedBytes, room);
         arrival.rights.ifPresent(any -> room.onToken());
         return arrival;
-    }
-
-    /** Answers a request that Pekko has read. */
-    CompletionStage<HttpResponse> answer(final HttpRequest request) throws Exception {
-        final Request arrival = begin(
-                request,
-                request.entity().getContentLengthOption().orElse(0),
-                request.getAttribute(ConnectionRoom.KEY).orElseThrow());
-        if (arrival.refusal.isPresent()) {
-            records.onRefused(arrival.caller(), arrival.refusal.get().status());
-            return RequestBodies.refuse(arrival.refusal.get()).handler(system).apply(request);
-        }
-        return CallBody.read(request.entity(), arrival::add, system)
-                .thenCompose(failure -> arrival.answer(failure, system.executionContext()))
-                .thenApply(reply -> responses.whileSent(reply.response(), reply.account()));
     }
 
     private Executor executorFor(final long bytes, final Executor forShort) {

@@ -6,7 +6,6 @@ package io.totemic.management;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigValueFactory;
 import io.totemic.Totemic;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
@@ -40,13 +39,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.scaladsl.settings.ServerSettings;
-import org.apache.pekko.japi.function.Function;
 
 /**
  * The HTTP server of one node. It serves the routes of Totemic first, then those that other libraries have registered
@@ -168,9 +167,16 @@ public final class ManagementServer {
         final CompletionStage<Done> end = stopping;
         end.thenRun(routes::close);
         // Pekko and Jackson take long for their first use.
-        serverSettings(false);
+        serverSettings();
         settings.access().clientTokenFile().ifPresent(any -> ClientRoutes.paths());
-        prepared = new Prepared(engines, routes.routes().handler(system));
+        final var handler = routes.routes().handler(system);
+        prepared = new Prepared(engines, request -> {
+            try {
+                return handler.apply(request);
+            } catch (final Exception fault) {
+                return CompletableFuture.failedFuture(fault);
+            }
+        });
     }
 
     /**
@@ -199,13 +205,11 @@ public final class ManagementServer {
         final ServiceMeter meter = node.journal().host().service();
         final ClientRoutes clients = new ClientRoutes(system, gateway, settings.access(), budget, meter);
         end.thenRun(clients::close);
-        final Function<HttpRequest, CompletionStage<HttpResponse>> others = prepared.routes;
-        final Function<HttpRequest, CompletionStage<HttpResponse>> all =
-                request -> ClientRoutes.serves(request) ? clients.answer(request) : others.apply(request);
         loop = new SocketLoop();
         system.getWhenTerminated().thenRunAsync(loop::stop, Runnable::run);
         final Duration patience = system.settings().config().getDuration("totemic.management.request-patience");
-        final Port.Shared shared = new Port.Shared(system, loop, budget, meter, occupancy, patience, clients, all);
+        final Port.Shared shared =
+                new Port.Shared(system, loop, meter, occupancy, patience, clients, prepared.routes, JsonAnswers::error);
         final CompletionStage<InetSocketAddress> plain =
                 bind(settings.host(), settings.port(), Optional.empty(), shared);
         final CompletionStage<Void> secure = settings.access()
@@ -222,14 +226,13 @@ public final class ManagementServer {
         final long descriptors = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
                 ? unix.getMaxFileDescriptorCount()
                 : 0;
-        final int configured = serverSettings(false).maxConnections();
+        final int configured = serverSettings().maxConnections();
         return descriptors > 0 ? (int) Math.min(configured, descriptors / 2) : configured;
     }
 
-    private ServerSettings serverSettings(final boolean isSecure) {
+    private ServerSettings serverSettings() {
         final Config config = system.settings().config();
         return ServerSettings.apply(config.getConfig("totemic.management.server")
-                .withValue("parsing.ssl-session-attribute", ConfigValueFactory.fromAnyRef(isSecure))
                 .atPath("pekko.http.server")
                 .withFallback(config));
     }
@@ -252,10 +255,7 @@ public final class ManagementServer {
     private CompletionStage<InetSocketAddress> bind(
             final String host, final int port, final Optional<TlsEngines> tls, final Port.Shared shared) {
         final Port bound = new Port(
-                shared,
-                new InetSocketAddress(host, port),
-                serverSettings(tls.isPresent()),
-                tls.map(engines -> engines::create));
+                shared, new InetSocketAddress(host, port), serverSettings(), tls.map(engines -> engines::create));
         ports.add(bound);
         // What depends on the start may block, so it must not run on the thread of the sockets.
         return bound.address()
@@ -283,12 +283,9 @@ public final class ManagementServer {
                         .map(port -> port.close().toCompletableFuture())
                         .toArray(CompletableFuture<?>[]::new))
                 .completeOnTimeout(null, DRAIN_MS, TimeUnit.MILLISECONDS);
-        return drained.thenApplyAsync(
-                none -> {
-                    Optional.ofNullable(loop).ifPresent(SocketLoop::stop);
-                    return Done.getInstance();
-                },
-                new LastResortPool(new DaemonThreads("totemic-http-stop")));
+        return drained.thenCompose(none -> loop == null ? drained : loop.stop())
+                .completeOnTimeout(null, 2 * DRAIN_MS, TimeUnit.MILLISECONDS)
+                .thenApplyAsync(none -> Done.getInstance(), new LastResortPool(new DaemonThreads("totemic-http-stop")));
     }
 
     private static ManagementBindException refused(final String host, final int port, final Throwable failure) {

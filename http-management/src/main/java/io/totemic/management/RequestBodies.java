@@ -4,6 +4,7 @@
  */
 package io.totemic.management;
 
+import io.totemic.management.server.CallHandler;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.Optional;
@@ -27,7 +28,6 @@ final class RequestBodies {
     /** The longest value of the configuration map in hexadecimal digits, and room for the JSON around it. */
     private static final int KEPT_MAX_BYTES = 40 * 1024;
 
-    static final long DROPPED_MAX_BYTES = 16L * 1024 * 1024;
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     private RequestBodies() {}
@@ -59,7 +59,7 @@ final class RequestBodies {
             final ByteArrayOutputStream kept = new ByteArrayOutputStream();
             final CompletionStage<Long> length = context.getRequest()
                     .entity()
-                    .withSizeLimit(DROPPED_MAX_BYTES)
+                    .withSizeLimit(CallHandler.DROPPED_BYTES_MAX)
                     .getDataBytes()
                     .completionTimeout(PATIENCE)
                     .runFold(
@@ -83,7 +83,7 @@ final class RequestBodies {
         if (failure == null && lengthBytes <= KEPT_MAX_BYTES) {
             return Optional.empty();
         }
-        if (failure == null || isTooLarge(failure)) {
+        if (failure == null || failure instanceof EntityStreamSizeException) {
             return Optional.of(JsonAnswers.error(
                     StatusCodes.CONTENT_TOO_LARGE, "the body must have at most " + KEPT_MAX_BYTES + " bytes"));
         }
@@ -93,11 +93,5 @@ final class RequestBodies {
                                 StatusCodes.REQUEST_TIMEOUT,
                                 "the body must arrive within " + PATIENCE.toSeconds() + " s")
                         : JsonAnswers.error(StatusCodes.BAD_REQUEST, "the body is incomplete or damaged"));
-    }
-
-    /** Whether a body has failed by its length, or by that of one chunk. Pekko says the latter only in words. */
-    static boolean isTooLarge(final Throwable failure) {
-        return failure instanceof EntityStreamSizeException
-                || String.valueOf(failure.getMessage()).matches("(?s)HTTP chunk (of|size) .*exceeds.*");
     }
 }

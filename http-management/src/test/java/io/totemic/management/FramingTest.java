@@ -12,8 +12,10 @@ import io.totemic.client.transport.TlsSocket;
 import io.totemic.memory.ClientBudget;
 import io.totemic.spi.NodeServices;
 import io.totemic.waits.Waits;
+import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -24,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -117,7 +120,6 @@ final class FramingTest {
             final int status, final String agent, final String call, final String body) throws Exception {
         final String fields = agent == null ? "" : "User-Agent: " + agent + "\r\n";
 
-        // Pekko reads a request in chunks, and the server itself any other.
         for (final Socket socket : List.of(
                 send("POST /client/" + call, fields + "Content-Length: " + body.length(), body),
                 send(
@@ -175,8 +177,7 @@ final class FramingTest {
         final String part = " ".repeat(1_100_000);
 
         assertThat(reply(sendInChunks("count", part, part, part)).status()).isEqualTo(413);
-        assertThat(reply(send("POST /client/count", CHUNKED, "400000\r\n{")).status())
-                .isEqualTo(413);
+        assertThat(reply(sendInChunks("count", " ".repeat(4 << 20))).status()).isEqualTo(413);
         assertThat(reply(send("POST /client/count", CHUNKED, "1\r\n{{{\r\n")).status())
                 .isEqualTo(400);
         assertThat(reply(send("POST /client/count", "Content-Encoding: gzip\r\nContent-Length: 2", "{}"))
@@ -314,6 +315,9 @@ final class FramingTest {
         assertThat(reply(sendInTheClear(site.plainPort, "GET /ready HTTP/1.1\r\n\r\n"))
                         .status())
                 .isEqualTo(400);
+        assertThat(reply(sendInTheClear(site.plainPort, "GET /ready HTTP/1.0\n\n"))
+                        .status())
+                .isEqualTo(200);
         for (final String path : List.of("/ready", "/alive", "/cluster/live", "/cluster/backup")) {
             final String head = " HTTP/1.1\r\nHost: k\r\nAuthorization: Bearer a-token-for-operators\r\n";
             assertThat(sendInTheClear(site.plainPort, "HEAD " + path + head + "Connection: close\r\n\r\n")
@@ -333,6 +337,86 @@ final class FramingTest {
         socket.getOutputStream().write(("\n" + call(ClientSite.TOKEN)).getBytes(UTF_8));
 
         assertThat(reply(socket).status()).isEqualTo(200);
+    }
+
+    /** A proxy before the node could take another length from any of these than the node would. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Content-Length: 21\r\nContent-Length: 22",
+                "Content-Length: 21\r\nTransfer-Encoding: chunked",
+                "Content-Length: 21\r\nTransfer-Encoding : chunked",
+                "Content-Length: 21\r\nX: 1\rTransfer-Encoding: chunked",
+                "Content-Length: +21",
+                "Content-Length: 2 1",
+                "Content-Length:",
+                "Content-Length: 21\r\nHost: another"
+            })
+    void shouldRefuseAnAmbiguousFramingAndReadNoFurther(final String fields) throws Exception {
+        final String request = call(ClientSite.TOKEN).replace("Content-Length: 21", fields);
+
+        assertThat(sendInTheClear(site.plainPort, request + call(ClientSite.TOKEN))
+                        .getInputStream()
+                        .readAllBytes())
+                .asString(UTF_8)
+                .startsWith("HTTP/1.1 400")
+                .contains("application/problem+json")
+                .containsOnlyOnce("\r\n\r\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            400 | GET /a%zz HTTP/1.1  | X: 1
+            400 | GET                 | X: 1
+            417 | GET /alive HTTP/1.1 | Expect: nothing
+            501 | BREW /alive HTTP/1.1 | X: 1
+            501 | POST /alive HTTP/1.1 | Transfer-Encoding: gzip, chunked
+            505 | GET /alive HTTP/2.0 | X: 1
+            200 | GET /alive HTTP/1.1 | Cookie: ;;=
+            200 | GET /alive HTTP/1.1 | Content-Type: no type
+            200 | GET /alive HTTP/1.1 | Upgrade: h2c
+            """)
+    void shouldAnswerAnOddRequest(final int status, final String line, final String field) throws Exception {
+        final Socket socket = sendInTheClear(site.plainPort, line + "\r\nHost: localhost\r\n" + field + "\r\n\r\n");
+
+        assertThat(reply(socket).status()).isEqualTo(status);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/client/count", "/client/nothing", "/cluster/cmap/a"})
+    void shouldInviteABodyOnlyIfItIsWanted(final String path) throws Exception {
+        final Socket socket = send("POST " + path, "Expect: 100-continue\r\nContent-Length: 11", "");
+
+        if (!path.equals("/client/count")) {
+            assertThat(reply(socket).status()).isIn(401, 404);
+        } else {
+            assertThat(socket.getInputStream().readNBytes(25))
+                    .asString(UTF_8)
+                    .isEqualTo("HTTP/1.1 100 Continue\r\n\r\n");
+            socket.getOutputStream().write("{\"map\":\"m\"}".getBytes(UTF_8));
+            assertThat(reply(socket).status()).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void shouldAnswerThousandsOfPipelinedCallsInLittleMemory() throws Exception {
+        final int calls = 2_000;
+        final Socket socket = connectPlainly();
+        final byte[] all = call("a-token-that-is-wrong").repeat(calls).getBytes(UTF_8);
+        final FutureTask<Void> writing = new FutureTask<>(() -> {
+            socket.getOutputStream().write(all);
+            socket.shutdownOutput();
+            return null;
+        });
+        new Thread(writing).start();
+
+        final InputStream replies = new BufferedInputStream(socket.getInputStream());
+        for (int i = 0; i < calls; i++) {
+            assertThat(HttpReply.read(replies).status()).isEqualTo(401);
+            assertThat(usedBytes()).isLessThan(all.length / 3);
+        }
+        writing.get();
+        assertThat(replies.read()).isEqualTo(-1);
     }
 
     @Test

@@ -191,7 +191,7 @@ final class RouteNeedsTest {
     void shouldAskOfEachCallerWhatTheDocumentSays() {
         paths.properties()
                 .forEach(path -> path.getValue().properties().forEach(method -> {
-                    if (ClientRoutes.serves(HttpRequest.create(path.getKey()))) {
+                    if (path.getKey().startsWith(ClientRoutes.PREFIX)) {
                         return;
                     }
                     final String needs = method.getValue().path("x-needs").asText();

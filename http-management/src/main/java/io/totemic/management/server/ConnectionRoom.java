@@ -9,21 +9,17 @@ import io.totemic.memory.ClientBudget;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;
-import org.apache.pekko.http.javadsl.model.AttributeKey;
 
 /** What one connection takes of the {@link Occupancy} of its server. Safe from any thread. */
 @InternalApi
 public final class ConnectionRoom implements AutoCloseable {
-    /** Gives the routes the room of a request's connection. */
-    public static final AttributeKey<ConnectionRoom> KEY = AttributeKey.create("totemic-room", ConnectionRoom.class);
-
     /** What holds bytes for a connection. */
     enum Part {
         /** The socket and the keys of TLS. */
         CONNECTION,
         /** Bytes on their way through the socket and TLS. */
         BUFFERS,
-        /** What reads the requests. */
+        /** A request that the routes answer. */
         REQUEST
     }
 

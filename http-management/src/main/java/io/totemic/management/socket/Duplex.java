@@ -5,24 +5,30 @@
 package io.totemic.management.socket;
 
 import io.totemic.annotation.InternalApi;
-import io.totemic.journal.ServiceMeter;
-import java.io.EOFException;
+import io.totemic.log.NodeLoggers;
 import java.io.IOException;
-import java.net.StandardSocketOptions;
-import java.nio.ByteBuffer;
-import java.nio.channels.Channel;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import javax.net.ssl.SSLSession;
-import org.apache.pekko.util.ByteString;
+import org.slf4j.Logger;
+import shaded.totemic.netty.buffer.Unpooled;
+import shaded.totemic.netty.channel.Channel;
+import shaded.totemic.netty.channel.ChannelDuplexHandler;
+import shaded.totemic.netty.channel.ChannelException;
+import shaded.totemic.netty.channel.ChannelFuture;
+import shaded.totemic.netty.channel.ChannelHandler;
+import shaded.totemic.netty.channel.ChannelHandlerContext;
+import shaded.totemic.netty.channel.ChannelInboundHandlerAdapter;
+import shaded.totemic.netty.channel.ChannelOption;
+import shaded.totemic.netty.channel.ChannelOutboundBuffer;
+import shaded.totemic.netty.channel.ChannelPromise;
+import shaded.totemic.netty.channel.socket.ChannelInputShutdownEvent;
+import shaded.totemic.netty.channel.socket.DuplexChannel;
+import shaded.totemic.netty.util.ReferenceCountUtil;
 
 /**
- * The bytes of one connection, in the clear or through TLS. It reads no further while its reader has not taken what has
- * come, so a fast sender waits. Part of the loop.
+ * What a node demands of one connection, in the clear or through TLS: it pays for the bytes that it holds, keeps its
+ * deadlines, makes a fast sender wait, and ends in order. Part of the loop.
  *
  * <pre>
  * state      event                                    next state
@@ -35,19 +41,15 @@ import org.apache.pekko.util.ByteString;
  */
 @InternalApi
 public final class Duplex {
-    private static final ByteString NOTHING = ByteString.emptyByteString();
-    private static final int READ_BYTES = 32 * 1024;
-    private static final ThreadLocal<ByteBuffer> SCRATCH =
-            ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(READ_BYTES));
+    /** The most that one record of TLS carries, and that one write should. */
+    public static final int SLICE_BYTES = 16 * 1024;
 
-    /** What an engine holds during its handshake, and drops afterwards. */
-    private static final int HANDSHAKE_BYTES = 16 * 1024;
+    private static final Logger LOG = NodeLoggers.get("totemic.MAIN");
 
     /** Closing while the peer still sends would reset the connection, and could destroy the last response. */
     private static final Duration LINGERS_FOR = Duration.ofSeconds(2);
 
-    /** Clients give a handshake up after 10 s, and one that is made for nobody helps nobody. */
-    private static final long IN_LINE_MAX_NS = TimeUnit.SECONDS.toNanos(7);
+    private static final Duration ENDS_WITHIN = Duration.ofSeconds(10);
 
     /** Pays for the connection. */
     public interface Payer {
@@ -57,6 +59,17 @@ public final class Duplex {
         void onClosed();
     }
 
+    /** Takes the bytes that come. It calls {@link #review} when its answers change by anything but new bytes. */
+    public interface Reader extends ChannelHandler {
+        long heldBytes();
+
+        /** Whether it has bytes that it does not want yet. */
+        boolean isBehind();
+
+        /** No more bytes will come. */
+        void onInputOver();
+    }
+
     private enum State {
         OPEN,
         ENDING,
@@ -64,38 +77,24 @@ public final class Duplex {
         CLOSED
     }
 
-    private final SocketLoop loop;
-    private final SocketChannel channel;
-    private final SelectionKey key;
+    private final Channel channel;
     private final Payer payer;
+    private final Reader reader;
 
-    /** The next three are null without TLS. */
-    private final Handshakes handshakes;
+    /** Where closing passes by TLS. */
+    private final ChannelHandlerContext socket;
 
+    /** Null without TLS. */
     private final Tls tls;
-    private final Handshakes.Attempt attempt;
 
     private State state = State.OPEN;
-    private ByteString undecrypted = NOTHING;
-    private ByteString unread = NOTHING;
-    private ByteString unsealed = NOTHING;
-    private ByteString unsent = NOTHING;
 
-    /** Each of the next four is null unless somebody waits for it. */
-    private Consumer<ByteString> reader;
-
-    private Runnable onWritten;
+    /** Null without a deadline. */
     private Runnable onDeadline;
 
-    /** While this is set, the engine belongs to the thread of handshakes. */
-    private Runnable leaveLine;
-
-    private boolean isEstablished;
-    private boolean hasAnsweredHello;
-    private boolean hasNewInput;
     private boolean isInputOver;
+    private boolean knowsInputIsOver;
     private boolean mayLinger = true;
-    private long inLineSinceNs;
     private long deadlineNs;
     private long movedAtNs = System.nanoTime();
     private long quietMaxNs = Long.MAX_VALUE;
@@ -104,19 +103,21 @@ public final class Duplex {
     /** Takes an accepted channel over. Without {@code handshakes}, the bytes are in the clear. */
     public Duplex(
             final SocketLoop loop,
-            final SocketChannel channel,
+            final Channel channel,
             final Optional<Handshakes> handshakes,
-            final Payer payer)
-            throws IOException {
-        this.loop = loop;
+            final Payer payer,
+            final Reader reader) {
         this.channel = channel;
         this.payer = payer;
-        this.handshakes = handshakes.orElse(null);
-        tls = handshakes.map(Handshakes::begin).orElse(null);
-        attempt =
-                tls == null ? null : this.handshakes.attemptOf(channel.socket().getInetAddress());
-        isEstablished = tls == null;
-        key = loop.register(channel, SelectionKey.OP_READ, new Events());
+        this.reader = reader;
+        tls = handshakes.map(line -> new Tls(loop, channel, this, line)).orElse(null);
+        final First first = new First();
+        socket = channel.pipeline().addLast(first).context(first);
+        if (tls != null) {
+            channel.pipeline().addLast(tls);
+        }
+        channel.pipeline().addLast(reader, new Last());
+        final var _ = channel.closeFuture().addListener(closed -> abort());
     }
 
     /** Empty without TLS. Only after the first bytes have been read. */
@@ -124,70 +125,124 @@ public final class Duplex {
         return Optional.ofNullable(tls).map(Tls::session);
     }
 
-    /** Gives the next bytes to {@code next}, perhaps at once. They are empty if no more will come. */
-    public void read(final Consumer<ByteString> next) {
-        reader = next;
-        advance();
+    /** Whether what is written can still be sent. */
+    public boolean isOpen() {
+        return state == State.OPEN;
     }
 
-    /** Runs {@code then} when the socket has taken all bytes, or is closed. One write at a time. */
-    public void write(final ByteString bytes, final Runnable then) {
-        unsealed = state == State.OPEN ? bytes : NOTHING;
-        onWritten = then;
+    /** Runs {@code then} when the socket has taken the message, or cannot. One write at a time. */
+    public void write(final Object message, final Runnable then) {
+        if (!isOpen()) {
+            ReferenceCountUtil.release(message);
+            then.run();
+            return;
+        }
         movedAtNs = System.nanoTime();
-        advance();
+        final ChannelFuture written = channel.writeAndFlush(message);
+        review();
+        final var _ = written.addListener(done -> {
+            movedAtNs = System.nanoTime();
+            if (!done.isSuccess()) {
+                onFailure(done.cause());
+            }
+            review();
+            then.run();
+        });
     }
 
     /** Runs {@code action} after this time, unless the deadline is replaced or cleared before. */
     public void setDeadline(final Duration time, final Runnable action) {
-        if (state == State.OPEN) {
-            deadlineNs = System.nanoTime() + time.toNanos();
-            onDeadline = action;
+        if (isOpen()) {
+            plan(time, action);
         }
+    }
+
+    private void plan(final Duration time, final Runnable action) {
+        deadlineNs = System.nanoTime() + time.toNanos();
+        onDeadline = action;
     }
 
     /** Cancels what {@link #setDeadline} has planned. */
     public void clearDeadline() {
-        onDeadline = state == State.OPEN ? null : onDeadline;
+        onDeadline = isOpen() ? null : onDeadline;
     }
 
     /** Closes the connection if no byte moves for so long; never if it is empty. */
     public void limitQuiet(final Optional<Duration> time) {
         quietMaxNs = time.map(Duration::toNanos).orElse(Long.MAX_VALUE);
+        movedAtNs = System.nanoTime();
+    }
+
+    /** Must come a few times a second. Most deadlines are replaced long before, so they have no timers. */
+    public void onTick(final long nowNs) {
+        if (tls != null && isOpen()) {
+            tls.onTick(nowNs);
+        }
+        if (nowNs - movedAtNs > quietMaxNs) {
+            abort();
+        } else if (onDeadline != null && nowNs - deadlineNs >= 0) {
+            final Runnable action = onDeadline;
+            onDeadline = null;
+            action.run();
+        }
     }
 
     /** Keeps the kernel from buffering megabytes, which would hide a peer that does not read. */
     public void shrinkSendBuffer(final int bytes) {
+        setOption(ChannelOption.SO_SNDBUF, bytes);
+    }
+
+    private void setOption(final ChannelOption<Integer> option, final int value) {
         try {
-            channel.setOption(StandardSocketOptions.SO_SNDBUF, bytes);
-        } catch (final IOException closed) {
-            abort();
+            channel.config().setOption(option, value);
+        } catch (final ChannelException alreadyClosed) {
+            // Then the kernel buffers nothing.
         }
     }
 
     /** Lets {@link #end} close the connection as soon as all is sent, because the server stops. */
     public void hurry() {
         mayLinger = false;
-        if (state == State.LINGERING) {
-            abort();
-        }
+        review();
     }
 
     /** Sends what was written, says goodbye, and closes. */
     public void end() {
-        if (!isEstablished) {
+        if (tls == null) {
+            endPlainly();
+        } else if (isOpen() && !tls.isEstablished()) {
             abort();
-        } else if (state == State.OPEN) {
-            beginToEnd();
-            advance();
+        } else if (tryToBeginEnd()) {
+            lingerAfter(tls.goodbye());
         }
     }
 
-    private void beginToEnd() {
+    private void endPlainly() {
+        if (tryToBeginEnd()) {
+            lingerAfter(socket.writeAndFlush(Unpooled.EMPTY_BUFFER));
+        }
+    }
+
+    private boolean tryToBeginEnd() {
+        if (!isOpen()) {
+            return false;
+        }
         state = State.ENDING;
-        onDeadline = null;
-        unread = NOTHING;
-        undecrypted = NOTHING;
+        plan(ENDS_WITHIN, this::abort);
+        return true;
+    }
+
+    private void lingerAfter(final ChannelFuture sent) {
+        final var _ = sent.addListener(done -> {
+            if (!done.isSuccess()) {
+                abort();
+            } else if (state == State.ENDING) {
+                state = State.LINGERING;
+                plan(LINGERS_FOR, this::abort);
+                final var _ = ((DuplexChannel) channel).shutdownOutput();
+                review();
+            }
+        });
     }
 
     /** Closes the connection now. */
@@ -197,217 +252,103 @@ public final class Duplex {
         }
         state = State.CLOSED;
         onDeadline = null;
-        Optional.ofNullable(leaveLine).ifPresent(Runnable::run);
-        if (attempt != null) {
-            // A balancer that checks TLS leaves at once after its last step, which may still wait in line.
-            attempt.onClosed(hasAnsweredHello && leaveLine == null);
+        if (tls != null) {
+            tls.onClosed();
         }
-        if (!unsent.isEmpty()) {
-            dropSendBuffer();
+        if (unsentBytes() > 0) {
+            setOption(ChannelOption.SO_LINGER, 0);
         }
-        closeQuietly(channel);
-        undecrypted = NOTHING;
-        unread = NOTHING;
-        unsealed = NOTHING;
-        unsent = NOTHING;
+        final var _ = socket.close();
         payer.onClosed();
-        notifyWaiting();
     }
 
-    private void dropSendBuffer() {
-        try {
-            channel.setOption(StandardSocketOptions.SO_LINGER, 0);
-        } catch (final IOException alreadyReset) {
-            // Then the kernel has dropped it.
+    /** A failure of the socket or of TLS is the peer's business. Any other may be a fault of this node. */
+    public void onFailure(final Throwable failure) {
+        if (isOpen() && !(failure instanceof IOException) && !(failure.getCause() instanceof IOException)) {
+            LOG.error("A connection of HTTP has failed", failure);
         }
-    }
-
-    /** Closes a channel whose failure to close would change nothing. */
-    public static void closeQuietly(final Channel channel) {
-        try {
-            channel.close();
-        } catch (final IOException closedAllTheSame) {
-            // The descriptor is free anyway.
-        }
-    }
-
-    /** Does all that the present state allows. */
-    private void advance() {
-        if (state != State.CLOSED) {
-            try {
-                decrypt();
-                send();
-            } catch (final IOException broken) {
-                abort();
-            }
-        }
-        if (state == State.LINGERING && (isInputOver || !mayLinger)) {
+        // TLS reports its failure after it has begun to send the alert.
+        if (isOpen()) {
             abort();
         }
-        if (state != State.CLOSED && !pay()) {
-            abort();
-        }
-        if (state != State.CLOSED) {
-            key.interestOps((wantsInput() ? SelectionKey.OP_READ : 0) | (unsent.isEmpty() ? 0 : SelectionKey.OP_WRITE));
-        }
-        notifyWaiting();
     }
 
-    /** It reads ahead once, so that an ordinary request does not change what the selector waits for. */
-    private boolean wantsInput() {
-        // A peer could make TLS answer again and again, and read nothing.
-        return !isInputOver
-                && (state != State.OPEN || (unread.isEmpty() && undecrypted.size() <= READ_BYTES + Tls.RECORD_BYTES))
-                && unsent.size() <= 2 * Tls.RECORD_BYTES;
+    void onInputOver() {
+        isInputOver = true;
+        review();
     }
 
-    private boolean pay() {
-        // Bytes that are handed over right away are the reader's to pay for.
-        final long bytes = (hasAnsweredHello && !isEstablished ? HANDSHAKE_BYTES : 0L)
-                + undecrypted.size()
-                + (reader == null ? unread.size() : 0)
-                + unsent.size();
+    private long unsentBytes() {
+        final ChannelOutboundBuffer unsent = channel.unsafe().outboundBuffer();
+        return unsent == null ? 0 : unsent.totalPendingWriteBytes();
+    }
+
+    /** Pays for what is held now, and decides whether to read on. */
+    public void review() {
+        if (state == State.CLOSED) {
+            return;
+        }
+        final long unsent = unsentBytes();
+        // The buffer of even the shortest record has room for the longest.
+        final long bytes = reader.heldBytes()
+                + (tls == null ? unsent : tls.heldBytes() + (unsent == 0 ? 0 : Math.max(unsent, SLICE_BYTES)));
         final boolean isPaid = bytes == heldBytes || payer.tryToHold(bytes);
         heldBytes = bytes;
-        return isPaid;
-    }
-
-    private void notifyWaiting() {
-        if (onWritten != null && unsealed.isEmpty() && unsent.isEmpty()) {
-            final Runnable then = onWritten;
-            onWritten = null;
-            then.run();
+        if (!isPaid || (state == State.LINGERING && (isInputOver || !mayLinger))) {
+            abort();
+            return;
         }
-        if (reader != null && (!unread.isEmpty() || state != State.OPEN || (isInputOver && leaveLine == null))) {
-            final Consumer<ByteString> next = reader;
-            final ByteString bytes = unread;
-            reader = null;
-            unread = NOTHING;
-            if (state == State.OPEN && wantsInput()) {
-                key.interestOpsOr(SelectionKey.OP_READ);
-            }
-            next.accept(bytes);
+        // It reads ahead once, so that an ordinary request does not change what the selector waits for.
+        final boolean isBehind = reader.isBehind() || (tls != null && tls.isBehind());
+        channel.config().setAutoRead(!isInputOver && !(isOpen() && isBehind));
+        if (isInputOver && isOpen() && !knowsInputIsOver && (tls == null || !tls.isBusy())) {
+            knowsInputIsOver = true;
+            reader.onInputOver();
         }
     }
 
-    private void receive() throws IOException {
-        final ByteBuffer buffer = SCRATCH.get().clear();
-        isInputOver = channel.read(buffer) < 0;
-        if (isInputOver && !hasAnsweredHello && !isEstablished) {
-            throw new EOFException("the peer has not waited for its handshake");
-        }
-        if (state == State.OPEN && buffer.position() > 0) {
-            movedAtNs = System.nanoTime();
-            final ByteString bytes = ByteString.fromByteBuffer(buffer.flip());
-            if (tls == null) {
-                unread = unread.concat(bytes);
+    /** Next to the socket. */
+    private final class First extends ChannelDuplexHandler {
+        @Override
+        public void channelRead(final ChannelHandlerContext context, final Object bytes) {
+            if (isOpen()) {
+                movedAtNs = System.nanoTime();
+                context.fireChannelRead(bytes);
+                review();
             } else {
-                undecrypted = undecrypted.concat(bytes);
-                hasNewInput = true;
+                ReferenceCountUtil.release(bytes);
             }
         }
-    }
 
-    private void decrypt() {
-        if (!hasNewInput || leaveLine != null || state != State.OPEN) {
-            return;
-        }
-        hasNewInput = false;
-        final ByteString input = undecrypted;
-        if (isEstablished) {
-            onStep(input.size(), tls.receive(input));
-            return;
-        }
-        attempt.onBytes();
-        inLineSinceNs = System.nanoTime();
-        leaveLine = handshakes.inTurn(!hasAnsweredHello, () -> {
-            final Tls.Step step = tls.receive(input);
-            loop.execute(() -> onHandshakeStep(input.size(), step));
-        });
-    }
-
-    private void onHandshakeStep(final int inputBytes, final Tls.Step step) {
-        leaveLine = null;
-        if (state == State.OPEN) {
-            isEstablished = tls.isEstablished();
-            hasAnsweredHello |= !step.answer().isEmpty();
-            if (isEstablished) {
-                attempt.end(ServiceMeter.Handshake.ESTABLISHED);
-            } else if (step.ending() == Tls.Ending.FAILURE) {
-                attempt.onFailed(tls.failure());
-            }
-            onStep(inputBytes, step);
-            advance();
-        }
-    }
-
-    private void onStep(final int inputBytes, final Tls.Step step) {
-        undecrypted = step.rest().concat(undecrypted.drop(inputBytes)).compact();
-        unread = unread.concat(step.plain());
-        unsent = unsent.concat(step.answer());
-        isInputOver |= step.ending() == Tls.Ending.GOODBYE;
-        if (step.ending() == Tls.Ending.FAILURE) {
-            unsealed = NOTHING;
-            beginToEnd();
-        }
-    }
-
-    private void send() throws IOException {
-        while (!unsent.isEmpty() || !unsealed.isEmpty()) {
-            if (unsent.isEmpty()) {
-                final ByteString piece = unsealed.take(Tls.RECORD_BYTES);
-                unsealed = unsealed.drop(Tls.RECORD_BYTES);
-                unsent = tls == null ? piece : tls.seal(piece);
-            }
-            final int sentBytes = channel.write(ByteBuffer.wrap(unsent.toArrayUnsafe()));
-            movedAtNs = sentBytes > 0 ? System.nanoTime() : movedAtNs;
-            unsent = unsent.drop(sentBytes);
-            if (!unsent.isEmpty()) {
-                return;
-            }
-        }
-        if (state == State.ENDING) {
-            if (tls != null) {
-                // Without waiting for the peer's goodbye: the JDK's client gives none, and would use the socket again.
-                channel.write(tls.goodbye().toByteBuffer());
-            }
-            channel.shutdownOutput();
-            state = State.LINGERING;
-            deadlineNs = System.nanoTime() + LINGERS_FOR.toNanos();
-            onDeadline = this::abort;
-        }
-    }
-
-    private final class Events implements SocketLoop.Handler {
+        /** Netty's decoders would drop the bytes that wait in them. */
         @Override
-        public void onReady(final int operations) {
-            try {
-                if ((operations & SelectionKey.OP_READ) != 0) {
-                    receive();
-                }
-            } catch (final IOException broken) {
-                abort();
-            }
-            advance();
-        }
-
-        @Override
-        public void onTick(final long nowNs) {
-            if (leaveLine != null && state == State.OPEN && nowNs - inLineSinceNs > IN_LINE_MAX_NS) {
-                attempt.onOverdue();
-                abort();
-            } else if (nowNs - movedAtNs > quietMaxNs) {
-                abort();
-            } else if (onDeadline != null && nowNs - deadlineNs >= 0) {
-                final Runnable action = onDeadline;
-                onDeadline = null;
-                action.run();
+        public void userEventTriggered(final ChannelHandlerContext context, final Object event) {
+            if (event instanceof ChannelInputShutdownEvent) {
+                onInputOver();
             }
         }
 
+        /** Netty's decoders ask for more whenever they have passed nothing on. */
         @Override
-        public void abort() {
-            Duplex.this.abort();
+        public void read(final ChannelHandlerContext context) {
+            if (channel.config().isAutoRead()) {
+                context.read();
+            }
+        }
+
+        /** TLS closes after its alert, which the peer should still get. */
+        @Override
+        public void close(final ChannelHandlerContext context, final ChannelPromise promise) {
+            endPlainly();
+            promise.trySuccess();
+        }
+    }
+
+    /** Behind all other handlers. */
+    private final class Last extends ChannelInboundHandlerAdapter {
+        @Override
+        public void exceptionCaught(final ChannelHandlerContext context, final Throwable failure) {
+            onFailure(failure);
         }
     }
 }

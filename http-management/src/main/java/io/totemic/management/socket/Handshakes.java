@@ -54,15 +54,15 @@ public final class Handshakes {
             this.peer = peer;
         }
 
-        /** Bytes of the handshake have come. */
+        /** The first bytes of the handshake have come. */
         void onBytes() {
-            beganNs = isUnderWay ? beganNs : System.nanoTime();
+            beganNs = System.nanoTime();
             isUnderWay = true;
         }
 
-        void onFailed(final Exception why) {
+        void onFailed(final Throwable why) {
             // Any other exception may be a fault of this node, and needs its stack.
-            final Exception stack = why instanceof SSLException ? null : why;
+            final Throwable stack = why instanceof SSLException ? null : why;
             end(ServiceMeter.Handshake.FAILED);
             lines.admit("The handshake of TLS with " + peer + " has failed: "
                             + Shown.text(Shown.beginning(String.valueOf(why.getMessage()), REASON_CHARS_MAX)))
@@ -119,8 +119,14 @@ public final class Handshakes {
         line.allowCoreThreadTimeOut(true);
     }
 
-    Tls begin() {
-        return new Tls(engines);
+    /** Reads files. */
+    SSLEngine engine() {
+        return engines.get();
+    }
+
+    /** A place at the end of the line, above zero. */
+    long nextTicket() {
+        return lastTurn.incrementAndGet();
     }
 
     Attempt attemptOf(final InetAddress peer) {
@@ -128,8 +134,8 @@ public final class Handshakes {
     }
 
     /** Returns what takes the step out of the line, if it still waits there. */
-    Runnable inTurn(final boolean isNew, final Runnable step) {
-        final Turn turn = new Turn(isNew, lastTurn.incrementAndGet(), step);
+    Runnable inTurn(final boolean isNew, final long ticket, final Runnable step) {
+        final Turn turn = new Turn(isNew, ticket, step);
         if (!ThreadShortage.attempt("handshakes of TLS", () -> line.execute(turn))
                 && !line.getQueue().contains(turn)) {
             // It waits for the thread of another handshake, or until its connection ends.

@@ -5,151 +5,187 @@
 package io.totemic.management.socket;
 
 import io.totemic.annotation.InternalApi;
-import io.totemic.async.DaemonThreads;
+import io.totemic.log.LogLimit;
 import io.totemic.log.NodeLoggers;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.channels.ClosedChannelException;
-import java.nio.channels.SelectableChannel;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
+import java.net.InetSocketAddress;
+import java.nio.channels.SocketChannel;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.apache.pekko.io.Inet;
 import org.slf4j.Logger;
+import shaded.totemic.netty.bootstrap.ServerBootstrap;
+import shaded.totemic.netty.buffer.ByteBuf;
+import shaded.totemic.netty.buffer.ByteBufAllocator;
+import shaded.totemic.netty.buffer.PooledByteBufAllocator;
+import shaded.totemic.netty.channel.AdaptiveRecvByteBufAllocator;
+import shaded.totemic.netty.channel.Channel;
+import shaded.totemic.netty.channel.ChannelFactory;
+import shaded.totemic.netty.channel.ChannelFuture;
+import shaded.totemic.netty.channel.ChannelHandlerContext;
+import shaded.totemic.netty.channel.ChannelInboundHandlerAdapter;
+import shaded.totemic.netty.channel.ChannelInitializer;
+import shaded.totemic.netty.channel.ChannelOption;
+import shaded.totemic.netty.channel.EventLoop;
+import shaded.totemic.netty.channel.SingleThreadIoEventLoop;
+import shaded.totemic.netty.channel.nio.NioIoHandler;
+import shaded.totemic.netty.channel.socket.nio.NioServerSocketChannel;
+import shaded.totemic.netty.channel.socket.nio.NioSocketChannel;
+import shaded.totemic.netty.util.concurrent.FastThreadLocalThread;
 
 /**
- * The one thread that reads and writes all sockets of a server. Its tasks must be short, and must not block. Safe from
- * any thread.
+ * Netty, set up for a node: one thread for all sockets of a server, no native code, and all buffers in the heap, where
+ * the budgets count. Its tasks must be short, and must not block. Safe from any thread.
  */
 @InternalApi
 public final class SocketLoop implements Executor {
-    private static final Logger LOG = NodeLoggers.get("totemic.MAIN");
-    private static final long TICK_MS = 250;
-
-    /** What owns a registered channel. Part of the loop. */
-    interface Handler {
-        void onReady(int operations);
-
-        /** Comes four times a second, for deadlines. */
-        void onTick(long nowNs);
-
-        void abort();
+    static {
+        // Only our copy of Netty reads these names, and it has no other way to be told.
+        Map.of(
+                        "noUnsafe", "true",
+                        "jfr.enabled", "false",
+                        "allocator.type", "unpooled",
+                        "leakDetection.level", "disabled",
+                        // Netty would look for a hardware address to name its channels, and warn if there is none.
+                        "machineId", "00:00:00:00:00:00")
+                .forEach((name, value) -> System.setProperty("shaded.totemic.netty." + name, value));
     }
 
-    private final Selector selector;
-    private final Thread thread;
+    private static final Logger LOG = NodeLoggers.get("totemic.MAIN");
+    private static final int READ_BYTES_MIN = 512;
+    private static final int READ_BYTES_MAX = 32 * 1024;
 
-    /** Each connection has only a few tasks here at a time. */
-    private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
-
-    private volatile boolean isStopping;
-    private volatile boolean hasEnded;
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private final ByteBufAllocator buffers = new HeapBuffers();
+    private final EventLoop loop =
+            new SingleThreadIoEventLoop(null, (ThreadFactory) this::threadFor, NioIoHandler.newFactory());
 
     /** Starts the thread. */
     public SocketLoop() {
-        try {
-            selector = Selector.open();
-        } catch (final IOException noDescriptor) {
-            throw new UncheckedIOException(noDescriptor);
-        }
-        thread = new DaemonThreads("totemic-http").newThread(this::run);
-        thread.start();
+        loop.execute(() -> {});
     }
 
-    /** Tasks run one at a time and in their order, also after {@link #stop}, because they may give memory back. */
+    private Thread threadFor(final Runnable work) {
+        final Thread thread = new FastThreadLocalThread(
+                () -> {
+                    try {
+                        work.run();
+                    } finally {
+                        ended.complete(null);
+                    }
+                },
+                "totemic-http");
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    /** Tasks also run after {@link #stop}, because they may give memory back. All connections are closed by then. */
     @Override
     public void execute(final Runnable task) {
-        tasks.add(task);
-        if (hasEnded) {
-            runRemainingTasks();
-        } else if (!Thread.currentThread().equals(thread)) {
-            selector.wakeup();
-        }
-    }
-
-    /** Closes all channels, and ends the thread. */
-    public void stop() {
-        isStopping = true;
-        selector.wakeup();
-    }
-
-    SelectionKey register(final SelectableChannel channel, final int operations, final Handler handler)
-            throws IOException {
-        if (isStopping) {
-            throw new ClosedChannelException();
-        }
-        return channel.configureBlocking(false).register(selector, operations, handler);
-    }
-
-    /** A registered channel keeps its port until the selector has forgotten it. Only for a task. */
-    void forgetClosedChannels() throws IOException {
-        if (selector.isOpen()) {
-            selector.selectNow(stillReady -> {});
-        }
-    }
-
-    private void run() {
-        long tickedAtNs = System.nanoTime();
-        try (selector) {
-            while (!isStopping) {
-                if (tasks.isEmpty()) {
-                    selector.select(SocketLoop::onReady, TICK_MS);
-                } else {
-                    selector.selectNow(SocketLoop::onReady);
-                }
-                // Tasks that these bring wait for the next round, so that no connection can keep the others waiting.
-                for (int left = tasks.size(); left > 0; left--) {
-                    runSafely(tasks.remove());
-                }
-                final long nowNs = System.nanoTime();
-                if (nowNs - tickedAtNs >= TimeUnit.MILLISECONDS.toNanos(TICK_MS)) {
-                    tickedAtNs = nowNs;
-                    handlers().forEach(handler -> runFor(handler, () -> handler.onTick(nowNs)));
-                }
-            }
-            handlers().forEach(handler -> runSafely(handler::abort));
-        } catch (final IOException broken) {
-            throw new UncheckedIOException("HTTP cannot wait for its sockets", broken);
-        } finally {
-            hasEnded = true;
-            runRemainingTasks();
-        }
-    }
-
-    private List<Handler> handlers() {
-        return selector.keys().stream().map(key -> (Handler) key.attachment()).toList();
-    }
-
-    private static void onReady(final SelectionKey key) {
-        final Handler handler = (Handler) key.attachment();
-        if (key.isValid()) {
-            runFor(handler, () -> handler.onReady(key.readyOps()));
-        }
-    }
-
-    private static void runFor(final Handler handler, final Runnable step) {
-        if (!runSafely(step)) {
-            runSafely(handler::abort);
-        }
-    }
-
-    private synchronized void runRemainingTasks() {
-        for (Runnable next = tasks.poll(); next != null; next = tasks.poll()) {
-            runSafely(next);
-        }
-    }
-
-    /** The fault of one connection must not end all others. Its deadlines still close it. */
-    private static boolean runSafely(final Runnable step) {
         try {
-            step.run();
-            return true;
-        } catch (final RuntimeException fault) {
-            LOG.error("A connection of HTTP has failed", fault);
-            return false;
+            loop.execute(task);
+        } catch (final RejectedExecutionException stopped) {
+            synchronized (this) {
+                task.run();
+            }
+        }
+    }
+
+    /** Closes all channels, and ends the thread. Completes when the ports are free. */
+    public CompletionStage<Void> stop() {
+        final var _ = loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+        return ended;
+    }
+
+    /** Begins to listen. {@code onAccepted} runs on the loop. */
+    public CompletableFuture<Channel> listen(
+            final InetSocketAddress address,
+            final int backlog,
+            final List<Inet.SocketOption> options,
+            final Consumer<Channel> onAccepted) {
+        final ChannelFuture binding = new ServerBootstrap()
+                .group(loop)
+                .channelFactory((ChannelFactory<Listener>) () -> new Listener(options))
+                .option(ChannelOption.SO_BACKLOG, backlog)
+                .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
+                .childOption(ChannelOption.ALLOCATOR, buffers)
+                .childOption(
+                        ChannelOption.RECVBUF_ALLOCATOR,
+                        new AdaptiveRecvByteBufAllocator(READ_BYTES_MIN, 4 * READ_BYTES_MIN, READ_BYTES_MAX)
+                                // A fast sender must not hold up the other connections.
+                                .maxMessagesPerRead(1))
+                .childHandler(new ChannelInitializer<>() {
+                    @Override
+                    protected void initChannel(final Channel accepted) {
+                        onAccepted.accept(accepted);
+                    }
+                })
+                .bind(address);
+        final CompletableFuture<Channel> bound = new CompletableFuture<>();
+        final var _ = binding.addListener(done -> {
+            if (done.isSuccess()) {
+                binding.channel().pipeline().addLast(new AcceptFailures());
+                bound.complete(binding.channel());
+            } else {
+                bound.completeExceptionally(done.cause());
+            }
+        });
+        return bound;
+    }
+
+    /** A pool, because TLS asks for room for a whole record to send the shortest answer. It grows by 256 KiB. */
+    private static final class HeapBuffers extends PooledByteBufAllocator {
+        private HeapBuffers() {
+            super(false, 1, 0, 8 * 1024, 5, 0, 0, false);
+        }
+
+        @Override
+        public ByteBuf ioBuffer(final int bytes) {
+            return heapBuffer(bytes);
+        }
+    }
+
+    /** Applies the options of sockets as Pekko's settings give them. */
+    private static final class Listener extends NioServerSocketChannel {
+        private final List<Inet.SocketOption> options;
+
+        private Listener(final List<Inet.SocketOption> options) {
+            this.options = options;
+            options.forEach(
+                    option -> option.beforeServerSocketBind(javaChannel().socket()));
+        }
+
+        @Override
+        protected int doReadMessages(final List<Object> channels) throws IOException {
+            final SocketChannel accepted = javaChannel().accept();
+            if (accepted == null) {
+                return 0;
+            }
+            try {
+                options.forEach(option -> option.afterConnect(accepted.socket()));
+                channels.add(new NioSocketChannel(this, accepted));
+                return 1;
+            } catch (final Exception alreadyReset) {
+                accepted.close();
+                return 0;
+            }
+        }
+    }
+
+    /** The process may have no descriptor left. Netty tries again after a second. */
+    private static final class AcceptFailures extends ChannelInboundHandlerAdapter {
+        private final LogLimit lines = new LogLimit(1, System::nanoTime);
+
+        @Override
+        public void exceptionCaught(final ChannelHandlerContext context, final Throwable failure) {
+            lines.admit("HTTP cannot accept a connection: " + failure).ifPresent(LOG::warn);
         }
     }
 }

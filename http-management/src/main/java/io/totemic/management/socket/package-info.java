@@ -3,5 +3,5 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 
-/** The sockets and the TLS below the HTTP server. Source: {@code docs/decisions/0144-sockets-for-many-clients.md}. */
+/** Sockets and TLS from Netty, within the limits of a node. Source: {@code docs/decisions/0197-netty.md}. */
 package io.totemic.management.socket;

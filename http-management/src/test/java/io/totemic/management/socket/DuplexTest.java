@@ -18,13 +18,13 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.channels.ServerSocketChannel;
-import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -40,6 +40,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import shaded.totemic.netty.buffer.ByteBuf;
+import shaded.totemic.netty.channel.Channel;
+import shaded.totemic.netty.channel.ChannelHandlerContext;
+import shaded.totemic.netty.channel.ChannelInboundHandlerAdapter;
 
 /** One connection on a real loop, against a socket of the JDK that reads, writes and closes at awkward moments. */
 @Timeout(60)
@@ -79,38 +83,20 @@ final class DuplexTest {
 
     /** Connects this socket to a new duplex that sends back what it reads. */
     private <T extends Socket> T connect(final T socket, final boolean isSecure) throws IOException {
-        try (ServerSocketChannel listener = ServerSocketChannel.open()) {
-            listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-            socket.setTcpNoDelay(true);
-            socket.connect(listener.getLocalAddress());
-            final SocketChannel accepted = listener.accept();
-            final Optional<Handshakes> tls =
-                    isSecure ? Optional.of(new Handshakes(DuplexTest::engine, meter)) : Optional.empty();
-            duplex = CompletableFuture.supplyAsync(() -> serve(accepted, tls), loop)
-                    .join();
-            return socket;
-        }
-    }
-
-    private Duplex serve(final SocketChannel accepted, final Optional<Handshakes> tls) {
-        try {
-            final Duplex served = new Duplex(loop, accepted, tls, new Payer());
-            served.shrinkSendBuffer(4_096);
-            echo(served);
-            return served;
-        } catch (final IOException closed) {
-            throw new UncheckedIOException(closed);
-        }
-    }
-
-    private static void echo(final Duplex served) {
-        served.read(bytes -> {
-            if (bytes.isEmpty()) {
-                served.end();
-            } else {
-                served.write(bytes, () -> echo(served));
-            }
-        });
+        final Optional<Handshakes> tls =
+                isSecure ? Optional.of(new Handshakes(DuplexTest::engine, meter)) : Optional.empty();
+        final CompletableFuture<Duplex> served = new CompletableFuture<>();
+        final Channel listener = loop.listen(
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                        1,
+                        List.of(),
+                        accepted -> served.complete(new Echo(accepted, tls).served))
+                .join();
+        socket.setTcpNoDelay(true);
+        socket.connect(listener.localAddress());
+        duplex = served.join();
+        final var _ = listener.close().syncUninterruptibly();
+        return socket;
     }
 
     private Socket open(final Socket tcp, final boolean isSecure) throws IOException {
@@ -143,13 +129,13 @@ final class DuplexTest {
             final CompletableFuture<Void> writing =
                     CompletableFuture.runAsync(() -> write(socket, sent), task -> new Thread(task).start());
             // Nobody reads yet, so the duplex comes to hold what it cannot send.
-            Waits.awaitUntil(() -> mostHeldBytes.get() > 2 * Tls.RECORD_BYTES);
+            Waits.awaitUntil(() -> mostHeldBytes.get() > 2 * Duplex.SLICE_BYTES);
 
             assertThat(socket.getInputStream().readNBytes(LARGE_BYTES)).isEqualTo(sent);
             writing.join();
         }
 
-        assertThat(mostHeldBytes).hasValueLessThan(8L * Tls.RECORD_BYTES);
+        assertThat(mostHeldBytes).hasValueLessThan(8L * Duplex.SLICE_BYTES);
     }
 
     private static void write(final Socket socket, final byte[] bytes) {
@@ -216,7 +202,10 @@ final class DuplexTest {
         try (Socket socket = open(new Socket(), isSecure)) {
             assertEchoes(socket);
 
-            loop.execute(() -> duplex.setDeadline(Duration.ZERO, duplex::end));
+            loop.execute(() -> {
+                duplex.setDeadline(Duration.ZERO, duplex::end);
+                duplex.onTick(System.nanoTime());
+            });
 
             assertThat(socket.getInputStream().read()).isEqualTo(-1);
         }
@@ -230,17 +219,66 @@ final class DuplexTest {
         final List<String> order = new CopyOnWriteArrayList<>();
         final int threads = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
         for (int i = 0; i < threads; i++) {
-            handshakes.inTurn(true, free::acquireUninterruptibly);
+            handshakes.inTurn(true, handshakes.nextTicket(), free::acquireUninterruptibly);
         }
-        handshakes.inTurn(true, () -> order.add("new"));
-        handshakes.inTurn(true, () -> order.add("gone")).run();
-        handshakes.inTurn(false, () -> order.add("half done"));
+        handshakes.inTurn(true, handshakes.nextTicket(), () -> order.add("new"));
+        handshakes
+                .inTurn(true, handshakes.nextTicket(), () -> order.add("gone"))
+                .run();
+        handshakes.inTurn(false, handshakes.nextTicket(), () -> order.add("half done"));
 
         free.release();
 
         Waits.awaitUntil(() -> order.size() == 2);
         free.release(threads);
         assertThat(order).containsExactly("half done", "new");
+    }
+
+    /** Sends back what comes, one piece at a time. */
+    private final class Echo extends ChannelInboundHandlerAdapter implements Duplex.Reader {
+        private final Queue<ByteBuf> waiting = new ArrayDeque<>();
+        private final Duplex served;
+        private boolean isWriting;
+        private boolean isInputOver;
+
+        Echo(final Channel accepted, final Optional<Handshakes> tls) {
+            served = new Duplex(loop, accepted, tls, new Payer(), this);
+            served.shrinkSendBuffer(4_096);
+        }
+
+        @Override
+        public void channelRead(final ChannelHandlerContext context, final Object bytes) {
+            waiting.add((ByteBuf) bytes);
+            writeNext();
+        }
+
+        private void writeNext() {
+            if (!isWriting && !waiting.isEmpty()) {
+                isWriting = true;
+                served.write(waiting.remove(), () -> {
+                    isWriting = false;
+                    writeNext();
+                });
+            } else if (!isWriting && isInputOver) {
+                served.end();
+            }
+        }
+
+        @Override
+        public long heldBytes() {
+            return waiting.stream().mapToLong(ByteBuf::capacity).sum();
+        }
+
+        @Override
+        public boolean isBehind() {
+            return !waiting.isEmpty();
+        }
+
+        @Override
+        public void onInputOver() {
+            isInputOver = true;
+            writeNext();
+        }
     }
 
     private final class Payer implements Duplex.Payer {

@@ -12,7 +12,6 @@ import io.totemic.cpg.core.ChunksTarget;
 import io.totemic.daemon.recorder.RecordingTarget;
 import io.totemic.lock.engine.TableTargets;
 import io.totemic.management.access.ClientTokensTarget;
-import io.totemic.management.server.CallHeadTarget;
 import io.totemic.map.engine.MapTargets;
 import io.totemic.membership.RingIdFileTarget;
 import io.totemic.post.core.PostTarget;
@@ -65,7 +64,6 @@ public final class FuzzTargets {
         targets.put("client-request", ClientRequestTarget::new);
         targets.put("replica", ReplicaTarget::new);
         targets.put("budget", AnnouncementTarget::new);
-        targets.put("call-head", CallHeadTarget::new);
         targets.put("client-calls", ClientCallsTarget::new);
         targets.put("client-tokens", ClientTokensTarget::new);
         targets.put("pem", PemTarget::new);
