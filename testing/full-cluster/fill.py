@@ -233,7 +233,7 @@ def check(cluster: Cluster, cause: str) -> None:
     for node in NODES:
         log = cluster.log(node).read_text()
         expect("Nearly full" in log.split("was refused")[0], f"the log of keeper {node} warns before it refuses")
-    status = subprocess.run(["./totemic", "status", "--node=127.0.0.1:7626"], capture_output=True, text=True).stdout
+    status = subprocess.run(["./totemic", "status", "--node", "127.0.0.1:7626"], capture_output=True, text=True).stdout
     expect("To make room" in " ".join(status.split()), f"the status warns: {status}")
 
     with another_program(cluster) if cause == "disk" else contextlib.nullcontext():
