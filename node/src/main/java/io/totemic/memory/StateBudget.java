@@ -15,7 +15,6 @@ import io.totemic.memory.core.Announcement;
 import io.totemic.memory.core.Credits;
 import io.totemic.memory.core.Ledger;
 import io.totemic.memory.core.Padding;
-import io.totemic.memory.core.Pool;
 import io.totemic.memory.core.Weight;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -27,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -60,9 +58,6 @@ public final class StateBudget {
     private static final long ELECTION_BYTES = 16 * 1024;
 
     private static final Logger REPLICA = NodeLoggers.get("totemic.REPLICA");
-    /** The sizes of durable states are noted again when the states have changed by this fraction of the budget. */
-    private static final int REVIEW_STEPS = 256;
-
     private static final int NAMED_STATES = 3;
     private static final long MEBIBYTE = 1024 * 1024;
     private static final long BYTES_MIN = MEBIBYTE;
@@ -85,7 +80,7 @@ public final class StateBudget {
     private final DiskBudget disk = new DiskBudget(ledger);
     private final Set<Account> accounts = new LinkedHashSet<>();
     private final Map<String, Refusals> refusalsByGroup = new HashMap<>();
-    private final Map<String, Long> smallBytesByGroup = new HashMap<>();
+    private final SizeNotes notes;
     private final Shares tails = new Shares(Weight.LOG_TAIL, 0);
     private final Credits<SendCredit> credits = new Credits<>();
     private final CallPool calls =
@@ -99,17 +94,15 @@ public final class StateBudget {
     private volatile long heapBytes;
 
     private volatile boolean isKeeper;
-    private long unreviewedBytes;
-    private boolean isReviewDue;
+    private Reserves reserves = new Reserves(UNLIMITED, List.of());
     private long emptyBytes;
-    private long lockBytes;
-    private long smallBytes;
     private long requestBytes;
     private long refusals;
 
     /** {@code titles} says how a user knows the state of a group, such as "map stock". */
     public StateBudget(final UnaryOperator<String> titles, final StoredSizes storedSizes) {
         this.storedSizes = storedSizes;
+        notes = new SizeNotes(storedSizes, ledger);
         this.titles = titles;
     }
 
@@ -224,36 +217,13 @@ public final class StateBudget {
         return disk.limits(group, inMemory) ? disk.roomFor(group) : inMemory;
     }
 
-    /** Small states have a reserve. */
     private long roomInMemoryFor(final String group) {
-        final long room = ledger.roomFor(group) - REPLICA_BYTES;
-        final long ownSmallBytes = smallBytesByGroup.getOrDefault(group, 0L);
-        return Math.max(room, reserve().shareOf(Weight.SMALL_STATE, smallBytes - ownSmallBytes));
-    }
-
-    /** What small states have beyond a budget that is used up. Locks have as much again. */
-    private Pool reserve() {
-        return new Pool(limitBytes / 16);
-    }
-
-    /** A state of up to this size can use the reserve. */
-    private long smallMaxBytes() {
-        return reserve().shareOf(Weight.SMALL_STATE, 0);
-    }
-
-    private void countSmall(final String group, final Footprint size, final int sign) {
-        if (size.heapBytes() > 0
-                && size.heapBytes() <= smallMaxBytes()
-                && !size.whenFull().hasReserve()) {
-            smallBytes += sign * size.heapBytes();
-            smallBytesByGroup.merge(group, sign * size.heapBytes(), (had, more) -> had + more == 0 ? null : had + more);
-        }
+        return Math.max(ledger.roomFor(group) - REPLICA_BYTES, reserves.roomFor(group));
     }
 
     /** Whether lock tables may grow. They always get their reserve, so that full maps do not stop elections. */
     public synchronized boolean hasRoomForLocks(final long bytes) {
-        return ledger.usedBytes() + bytes <= ledger.limitBytes()
-                || lockBytes + bytes <= reserve().size();
+        return ledger.usedBytes() + bytes <= ledger.limitBytes() || reserves.hasRoomForLocks(bytes);
     }
 
     /** The same, if each node has as many requests for locks under way as this one. */
@@ -306,8 +276,7 @@ public final class StateBudget {
     public synchronized Optional<String> refusalToOpen(final String group, final long alikeBytes, final long allBytes) {
         final long bytes = emptyBytesOf(group);
         final long usedBytes = ledger.usedBytes() + Math.max(0, allBytes - emptyBytes);
-        return usedBytes + bytes <= limitBytes
-                        || alikeBytes + bytes <= reserve().size()
+        return usedBytes + bytes <= limitBytes || alikeBytes + bytes <= reserves.bytes()
                 ? Optional.empty()
                 : Optional.of("the budget for replicated state has no room for " + Shown.text(titleOf(group))
                         + ", which is new and needs " + Fill.of(bytes) + ". All states together use "
@@ -463,7 +432,7 @@ public final class StateBudget {
         final long bytes = ledger.bytesOfState(account.group());
         if (heapBytes == 0
                 || ledger.usedBytes() <= ledger.ownBudget()
-                || bytes <= REPLICA_BYTES + account.footprint().heapBytes() + smallMaxBytes()) {
+                || bytes <= REPLICA_BYTES + account.footprint().heapBytes() + reserves.smallMaxBytes()) {
             return Optional.empty();
         }
         final long allBytes = accounts.stream()
@@ -483,18 +452,14 @@ public final class StateBudget {
         change(changed -> {
             // Under the lock, because the sums must always fit the sizes of the accounts.
             final Footprint before = account.replace(now);
-            countSmall(group, before, -1);
-            countSmall(group, now, 1);
+            reserves.onChanged(group, before, now);
             disk.onGrown(account, now.heapBytes() - before.heapBytes());
-            lockBytes += lockBytesOf(now) - lockBytesOf(before);
-            unreviewedBytes += Math.abs(now.heapBytes() - before.heapBytes());
-            isReviewDue |= moreServing != 0 && now.heapBytes() > limitBytes / REVIEW_STEPS;
+            notes.onGrown(now.heapBytes() - before.heapBytes());
+            if (moreServing != 0) {
+                notes.onStanding(now);
+            }
             changed.onReplica(group, now.heapBytes() - before.heapBytes(), moreServing);
         });
-    }
-
-    private static long lockBytesOf(final Footprint footprint) {
-        return footprint.whenFull().hasReserve() ? footprint.heapBytes() : 0;
     }
 
     /** The state has become nearly full, or has room again, so its next refusal is news. */
@@ -516,10 +481,9 @@ public final class StateBudget {
             accounts.remove(account);
             disk.onDurability(account, false);
             emptyBytes -= emptyBytesOf(account.group());
-            isReviewDue |= account.footprint().heapBytes() > limitBytes / REVIEW_STEPS;
-            countSmall(account.group(), account.footprint(), -1);
+            notes.onStanding(account.footprint());
+            reserves.onChanged(account.group(), account.footprint(), Footprint.NONE);
             refusalsByGroup.remove(account.group());
-            lockBytes -= lockBytesOf(account.footprint());
             changed.onReplica(
                     account.group(),
                     -emptyBytesOf(account.group()) - account.footprint().heapBytes(),
@@ -573,10 +537,12 @@ public final class StateBudget {
         synchronized (this) {
             change.accept(ledger);
             if (limitBytes != ledger.limitBytes()) {
-                onLimitChanged();
+                limitBytes = ledger.limitBytes();
+                reserves = new Reserves(limitBytes, accounts);
+                notes.onLimitChanged();
             }
-            if (isReviewDue || unreviewedBytes > limitBytes / REVIEW_STEPS) {
-                review();
+            if (notes.takeNews() && storedSizesRead.isDone()) {
+                notes.note(accounts, reserves.smallMaxBytes());
             }
             // A node that lags behind has not counted about as much again as is under way. So all nodes together send
             // only half of what is free, and a sixteenth for the writes that need no room.
@@ -594,34 +560,5 @@ public final class StateBudget {
             onNews.run();
         }
         log.run();
-    }
-
-    private void onLimitChanged() {
-        isReviewDue = true;
-        limitBytes = ledger.limitBytes();
-        smallBytes = 0;
-        smallBytesByGroup.clear();
-        accounts.forEach(account -> countSmall(account.group(), account.footprint(), 1));
-    }
-
-    private void review() {
-        isReviewDue = false;
-        unreviewedBytes = 0;
-        if (storedSizesRead.isDone()) {
-            storedSizes.note(largeDurableStates(), smallMaxBytes());
-        }
-    }
-
-    private SortedMap<String, Long> largeDurableStates() {
-        final SortedMap<String, Long> sizes = ledger.stored();
-        accounts.stream()
-                .filter(Account::isDurable)
-                .forEach(account ->
-                        sizes.merge(account.group(), account.footprint().heapBytes(), Math::max));
-        sizes.values().removeIf(bytes -> bytes <= limitBytes / REVIEW_STEPS);
-        while (sizes.size() > Announcement.ENTRIES_MAX) {
-            sizes.remove(sizes.lastKey());
-        }
-        return sizes;
     }
 }
