@@ -24,6 +24,9 @@ final class DiskReserve implements Closeable {
 
     private static final int PIECE_BYTES = 64 * 1024;
 
+    /** Unwritten pages count against a limit on memory, and would later delay the syncs of other files at once. */
+    private static final int SYNCED_EVERY_BYTES = 16 << 20;
+
     /** What a file system may need beside the bytes of a write. */
     private static final int OVERHEAD_BYTES = 16 * 1024;
 
@@ -129,6 +132,9 @@ final class DiskReserve implements Closeable {
                 final byte[] piece = new byte[(int) Math.min(PIECE_BYTES, left)];
                 noise.nextBytes(piece);
                 append(piece);
+                if (heldBytes % SYNCED_EVERY_BYTES < piece.length && owedBytes == 0) {
+                    file.sync();
+                }
             }
         } catch (final IOException noSpace) {
             return false;
