@@ -111,8 +111,10 @@ public final class Gateway implements AutoCloseable {
         if (admit(batch, rights.name(), answers, isUrgent)) {
             actor.tell(new GatewaySignal.Batch(questions));
         } else {
-            questions.forEach(question ->
-                    question.refuse(Refusal.NODE_BUSY, "the node has too many calls pending, or has ended"));
+            questions.forEach(question -> question.refuse(
+                    Refusal.NODE_BUSY,
+                    "the node has too many calls pending, at most " + PENDING_CALLS_MAX
+                            + ", or has ended: try again, with fewer at once"));
         }
         return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
                 .thenApply(all -> {
