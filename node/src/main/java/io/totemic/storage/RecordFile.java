@@ -191,6 +191,7 @@ public final class RecordFile {
 
     /** Says whether the last records may be only in the log. As for {@link #append}, call {@link #replace} first. */
     void markContinued(final boolean isContinued) throws IOException {
+        resume();
         format = format.continued(isContinued);
         file.write(0, format.syncedUpTo(endOffset).fileHeader());
         file.sync();
@@ -236,6 +237,7 @@ public final class RecordFile {
      * sync has failed, here or in an earlier process, the kernel may show bytes that it will never write.
      */
     public void append(final List<byte[]> parts) throws IOException {
+        resume();
         final int length =
                 Math.toIntExact(parts.stream().mapToLong(part -> part.length).sum());
         final long neededBytes = endOffset + length + 2 * RecordFormat.HEADER_BYTES;
@@ -405,7 +407,20 @@ public final class RecordFile {
         contentBytes += length;
     }
 
-    /** Closes the file if it is open. */
+    /** Opens a file again that was closed after {@link #replace}. */
+    private void resume() throws IOException {
+        if (file == null) {
+            if (!disk.exists(name)) {
+                throw new IOException(this + " is gone");
+            }
+            file = disk.open(name);
+            if (file.sizeBytes() < endOffset) {
+                throw new IOException(this + " has become shorter");
+            }
+        }
+    }
+
+    /** Closes the file if it is open. A later {@link #append} opens it again. */
     public void close() throws IOException {
         final Disk.File open = file;
         file = null;

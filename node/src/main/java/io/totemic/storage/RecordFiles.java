@@ -21,6 +21,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -34,6 +35,9 @@ public final class RecordFiles {
 
     /** Leaves room for checksum and endings within the 255 bytes that file systems allow. */
     private static final int READABLE_CHARACTERS = 160;
+
+    /** So many files stay open. Any further one is opened for each task, since a process has few descriptors. */
+    static final int OPEN_FILES_MAX = 256;
 
     private static final String ENDING = ".state";
 
@@ -52,6 +56,9 @@ public final class RecordFiles {
 
         /** Null until the file is replaced for the first time. */
         private volatile Appender appender;
+
+        /** Whether it has one of the {@code descriptors}. Used only in tasks. */
+        private boolean staysOpen;
 
         private CompletableFuture<RecordFile> idle;
 
@@ -80,7 +87,7 @@ public final class RecordFiles {
             final Executor threads = runnable -> disk.join().execute(runnable);
             final Function<RecordFile, RecordFile> run = file -> {
                 try {
-                    result.complete(task.run(file));
+                    result.complete(run(task, file));
                 } catch (final IOException | RuntimeException | Error e) {
                     result.completeExceptionally(e);
                 }
@@ -98,12 +105,23 @@ public final class RecordFiles {
             return result;
         }
 
+        private <T> T run(final Task<T> task, final RecordFile file) throws IOException {
+            try {
+                return task.run(file);
+            } finally {
+                if (!staysOpen) {
+                    file.close();
+                }
+            }
+        }
+
         /** Called in a task: replaces the file by one with these records. No append may be made meanwhile. */
         public void replace(final RecordFile file, final byte[] first, final List<ByteSource> further)
                 throws IOException {
             if (appender == null) {
                 appender = new Appender(name, log, this::submit);
                 appending.put(name, this);
+                staysOpen = descriptors.tryAcquire();
             }
             appender.onReplacing();
             file.replace(first, further);
@@ -149,6 +167,8 @@ public final class RecordFiles {
             }
             submit(file -> {
                         appending.remove(name, this);
+                        descriptors.release(staysOpen ? 1 : 0);
+                        staysOpen = false;
                         file.close();
                         return null;
                     })
@@ -160,6 +180,7 @@ public final class RecordFiles {
     private final Map<String, CompletableFuture<Void>> lastTurns = new ConcurrentHashMap<>();
     private final CompletableFuture<Void> used = new CompletableFuture<>();
     private final Map<String, Turn> appending = new ConcurrentSkipListMap<>();
+    private final Semaphore descriptors = new Semaphore(OPEN_FILES_MAX);
     private volatile List<Path> strays = List.of();
     private volatile NodeLog log;
     private volatile Supplier<CompletableFuture<Void>> stamped = () -> CompletableFuture.completedFuture(null);

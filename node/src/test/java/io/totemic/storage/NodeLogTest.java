@@ -19,6 +19,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -109,6 +110,27 @@ final class NodeLogTest {
         final RecordFile.Found found =
                 fileOf(title).read(record -> text.append(new String(record, StandardCharsets.UTF_8)));
         return text + (found.condition() == RecordFile.Condition.INTACT ? "" : " " + found.condition());
+    }
+
+    @Test
+    void shouldHoldNoDescriptorForFilesBeyondTheFirstOnes() throws IOException {
+        final List<RecordFiles.Turn> turns = IntStream.range(2, RecordFiles.OPEN_FILES_MAX)
+                .mapToObj(number -> files.take("state " + number))
+                .toList();
+        turns.forEach(turn -> replace(turn, "label"));
+        final RecordFiles.Turn late = begin("late");
+        store(late, "x".repeat(LOG_BYTES));
+        assertThat(read("late")).isEqualTo("late12" + "x".repeat(LOG_BYTES));
+
+        // An open descriptor would not notice this.
+        Files.delete(directory.resolve(RecordFiles.nameOf("late")));
+        final CompletionStage<Void> lost = late.append(new byte[1], false);
+        runTasks();
+
+        assertThat(lost).isCompletedExceptionally();
+        assertThat(directory.resolve(RecordFiles.nameOf("late"))).doesNotExist();
+        late.close();
+        turns.forEach(RecordFiles.Turn::close);
     }
 
     private Path log() {
