@@ -19,6 +19,7 @@ import io.totemic.benchmarks.maps.RaftMapCommand;
 import io.totemic.benchmarks.maps.TotemicMapCommand;
 import io.totemic.benchmarks.micro.CipherCommand;
 import io.totemic.benchmarks.micro.MicroCommand;
+import io.totemic.benchmarks.states.ManyStatesCommand;
 import io.totemic.benchmarks.transfers.CompareTransfersCommand;
 import io.totemic.benchmarks.vqsim.VqsimCommand;
 import io.totemic.benchmarks.ways.WaysCommand;
@@ -61,6 +62,7 @@ public final class Bench implements CommandProvider {
                         new FormationCommand(),
                         new LatencyCommand(),
                         new LocksCommand(),
+                        new ManyStatesCommand(),
                         new MapCommand(),
                         new MapRestartCommand(),
                         new MessagingCommand(),

@@ -47,7 +47,7 @@ public final class KeeperRing extends Ring {
     }
 
     /** With another heap than the launcher gives. */
-    KeeperRing withHeap(final int mib) {
+    public KeeperRing withHeap(final int mib) {
         daemon = Commands.java("-Xmx" + mib + "m", "-XX:+ExitOnOutOfMemoryError", Daemon.class.getName(), "node");
         return this;
     }
@@ -72,7 +72,7 @@ public final class KeeperRing extends Ring {
     }
 
     /** Waits until all keepers are on one ring, and say that they are ready. */
-    void awaitReady() throws InterruptedException {
+    public void awaitReady() throws InterruptedException {
         awaitRing();
         final Deadline deadline = Deadline.after(READY_WITHIN);
         for (final int node : nodes()) {
