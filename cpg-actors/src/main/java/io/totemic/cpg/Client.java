@@ -46,6 +46,10 @@ final class Client {
         return owner;
     }
 
+    String group() {
+        return group;
+    }
+
     CreditLine onCredit() {
         return onCredit;
     }

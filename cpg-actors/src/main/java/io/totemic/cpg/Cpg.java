@@ -21,6 +21,7 @@ import io.totemic.totem.HolderCommand;
 import io.totemic.totem.TrackerCommand;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -142,6 +143,17 @@ public final class Cpg {
 
     /** Complete {@code groups} with all groups of the configuration and their members, in ascending order. */
     public record GetGroups(CompletableFuture<SortedMap<String, List<GroupMember>>> groups) implements Command {}
+
+    /** The same for the groups with these names only. One without members has an empty list. */
+    public record GetMembers(Set<String> names, CompletableFuture<SortedMap<String, List<GroupMember>>> groups)
+            implements Command {}
+
+    /**
+     * The same for the groups that have changed since the last such command; at first for all. So a node has only one
+     * sender of these. {@code onNext} runs once, on the ring loop, when there is another change.
+     */
+    public record TakeChangedGroups(Runnable onNext, CompletableFuture<SortedMap<String, List<GroupMember>>> groups)
+            implements Command {}
 
     /** Complete {@code counters} with the current values. */
     public record GetCounters(CompletableFuture<CpgCounters> counters) implements Command {}

@@ -28,12 +28,15 @@ import io.totemic.totem.core.ServiceId;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.apache.pekko.Done;
@@ -62,6 +65,8 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
 
     private final Effects<CpgEffect> effects = new Effects<>();
     private final TreeMap<GroupMember, Client> clients = new TreeMap<>();
+    private final Map<String, SortedSet<GroupMember>> byGroup = new HashMap<>();
+    private final Map<ActorRef<?>, SortedSet<GroupMember>> byOwner = new HashMap<>();
     private final Map<Long, CompletableFuture<SendResult>> tickets = new HashMap<>();
     private final Map<Long, CompletableFuture<Done>> awaitingCapacity = new HashMap<>();
 
@@ -80,6 +85,9 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
     private ActorRef<TrackerCommand> tracker;
     private ActorRef<Done> closed;
     private MemberEvent lastLogged;
+
+    /** Null if nobody waits for a change. */
+    private Runnable onChangedGroups;
 
     /**
      * The behaviour of one node's group service, to be run on the ring loop of that node.
@@ -180,13 +188,11 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
                 .onMessage(Cpg.Join.class, this::onJoin)
                 .onMessage(Cpg.Leave.class, this::onLeave)
                 .onMessage(Cpg.OwnerEnded.class, m -> {
-                    clients.forEach((member, client) -> {
-                        if (m.owner().equals(client.owner())) {
-                            core.onDied(member, effects);
-                            // Frees what it has sent on credit now; its leave may take long.
-                            sendWaiting(member);
-                        }
-                    });
+                    for (final GroupMember member : byOwner.getOrDefault(m.owner(), Collections.emptySortedSet())) {
+                        core.onDied(member, effects);
+                        // Frees what it has sent on credit now; its leave may take long.
+                        sendWaiting(member);
+                    }
                     return applied();
                 })
                 .onMessage(Cpg.MemberFailed.class, m -> {
@@ -216,6 +222,15 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
                     completions.add(m.groups(), core.groups());
                     return applied();
                 })
+                .onMessage(Cpg.GetMembers.class, m -> {
+                    completions.add(m.groups(), core.groups(m.names()));
+                    return applied();
+                })
+                .onMessage(Cpg.TakeChangedGroups.class, m -> {
+                    completions.add(m.groups(), core.takeChangedGroups());
+                    onChangedGroups = m.onNext();
+                    return applied();
+                })
                 .onMessage(Cpg.GetCounters.class, m -> {
                     completions.add(m.counters(), core.counters());
                     return applied();
@@ -239,6 +254,10 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
         submitCollected();
         reportCollected();
         completions.run();
+        if (onChangedGroups != null && core.hasChangedGroups()) {
+            onChangedGroups.run();
+            onChangedGroups = null;
+        }
         if (closed != null && clients.isEmpty()) {
             closed.tell(Done.getInstance());
             closed = null;
@@ -261,9 +280,9 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
     }
 
     private Behavior<ProtocolMessage> onJoin(final Cpg.Join join) {
-        for (final Map.Entry<GroupMember, Client> known : clients.entrySet()) {
-            if (known.getValue().isRepeatedBy(join) && core.isStaying(known.getKey())) {
-                return onJoinRepeated(join, known.getKey(), known.getValue());
+        for (final GroupMember known : byGroup.getOrDefault(join.group(), Collections.emptySortedSet())) {
+            if (clients.get(known).isRepeatedBy(join) && core.isStaying(known)) {
+                return onJoinRepeated(join, known, clients.get(known));
             }
         }
         final Optional<String> refusal = core.refusalOf(join.group(), join.processId());
@@ -279,7 +298,9 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
             core.onWatchingGaps(member);
         }
         clients.put(member, new Client(join));
+        byGroup.computeIfAbsent(join.group(), _ -> new TreeSet<>()).add(member);
         if (join.owner() != null) {
+            byOwner.computeIfAbsent(join.owner(), _ -> new TreeSet<>()).add(member);
             getContext().watchWith(join.owner(), new Cpg.OwnerEnded(join.owner()));
         }
         return applied();
@@ -490,11 +511,18 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
             // The core refuses these now, but must not be called while its effects are applied.
             departed.add(client.onCredit());
         }
-        if (client.owner() != null
-                && clients.values().stream().noneMatch(other -> client.owner().equals(other.owner()))) {
+        removeFrom(byGroup, client.group(), effect.member());
+        if (client.owner() != null && removeFrom(byOwner, client.owner(), effect.member())) {
             getContext().unwatch(client.owner());
         }
         client.left().forEach(left -> completions.add(left, Done.getInstance()));
+    }
+
+    /** Returns whether it was the last member with this key. */
+    private static <K> boolean removeFrom(
+            final Map<K, SortedSet<GroupMember>> index, final K key, final GroupMember member) {
+        return index.computeIfPresent(key, (_, members) -> members.remove(member) && members.isEmpty() ? null : members)
+                == null;
     }
 
     @Override

@@ -4,6 +4,9 @@
  */
 package io.totemic.cpg;
 
+import java.util.SortedMap;
+import java.util.function.Supplier;
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.cpg.core.CpgMessage;
@@ -110,6 +113,8 @@ class CpgActorTest {
                 new Cpg.LeaveAll(TestInbox.<Done>create().getRef()),
                 new Cpg.OwnerEnded(listener.getRef()),
                 new Cpg.Leave(member, new CompletableFuture<>()),
+                new Cpg.GetMembers(Set.of("g"), new CompletableFuture<>()),
+                new Cpg.TakeChangedGroups(() -> {}, new CompletableFuture<>()),
                 new ServiceEvent.DeliverySuspended(),
                 new ServiceEvent.ConfigurationChanged(new RegularConfiguration(RING, BOTH, BOTH, Level.CURRENT)),
                 synchronised(),
@@ -129,6 +134,29 @@ class CpgActorTest {
         }
         actor.run(new Stranger());
         assertThat(actor.returnedBehavior()).as("not its message").isEqualTo(Behaviors.unhandled());
+    }
+
+    @Test
+    void shouldTellOnceOfChangedGroupsAndThenHandOverOnlyThose() {
+        wire();
+        final GroupMember other = new GroupMember(OTHER, 2);
+        final List<String> calls = new ArrayList<>();
+        final Supplier<Map<String, List<GroupMember>>> take = () -> {
+            final var changed = new CompletableFuture<SortedMap<String, List<GroupMember>>>();
+            actor.run(new Cpg.TakeChangedGroups(() -> calls.add("news"), changed));
+            return changed.getNow(null);
+        };
+        deliver(OTHER, CpgMessage.join(1, "idle"));
+        assertThat(take.get()).containsOnlyKeys("idle");
+        assertThat(calls).isEmpty();
+
+        deliver(OTHER, CpgMessage.join(2, "g"));
+        deliver(OTHER, CpgMessage.join(3, "gone"));
+        deliver(OTHER, CpgMessage.leave(3, ChangeReason.LEAVE));
+
+        assertThat(calls).hasSize(1);
+        assertThat(take.get()).isEqualTo(Map.of("g", List.of(other), "gone", List.of()));
+        assertThat(take.get()).isEmpty();
     }
 
     @Test

@@ -118,6 +118,7 @@ final class StateLists {
     private final List<Inspection> all;
     private final Viewer viewer;
     private final boolean isKeeper;
+    private final boolean hasApplications;
     private final NodeResources resources;
     private final Map<String, StateUse> uses;
 
@@ -126,7 +127,8 @@ final class StateLists {
         this.viewer = viewer;
         resources = NodeResources.of(replicas);
         all = resources.registry().inspect();
-
+        // Each embedded node has at least the default lock table open.
+        hasApplications = all.stream().anyMatch(replica -> isServing(replica) && !replica.hasOnlyKeepers());
         isKeeper = resources.registry().keeping().host() != Keeping.Host.NONE;
         uses = resources.budget().states().stream()
                 .collect(Collectors.toMap(StateUse::group, use -> use, (one, other) -> one));
@@ -224,11 +226,6 @@ final class StateLists {
         return table.content() instanceof LockQueues queues ? queues.from().apply(from) : Stream.empty();
     }
 
-    /** Each embedded node has at least the default lock table open. */
-    private boolean hasApplications() {
-        return all.stream().anyMatch(replica -> isServing(replica) && !replica.hasOnlyKeepers());
-    }
-
     private ReplicaView replicaView(final Inspection replica) {
         final Optional<StateUse> use = Optional.ofNullable(uses.get(groupOf(replica)));
         final Optional<StateType> type = StateTypes.of(groupOf(replica));
@@ -249,7 +246,7 @@ final class StateLists {
                         .orElse(null),
                 use.map(StateUse::refusals).orElse(0L),
                 replica.hasOnlyKeepers(),
-                replica.hasOnlyKeepers() && hasApplications(),
+                replica.hasOnlyKeepers() && hasApplications,
                 counts,
                 kindOf(replica).noun(),
                 type.map(StateType::holdsData).orElse(true),

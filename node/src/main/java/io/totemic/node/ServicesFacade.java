@@ -28,8 +28,11 @@ import io.totemic.spi.NodeServices;
 import io.totemic.totem.reload.Reloading;
 import io.totemic.totem.transfer.TransferActor;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -155,6 +158,16 @@ final class ServicesFacade implements NodeServices {
     @Override
     public void ifNobodyHasLeft(final String group, final Runnable action) {
         protocolActors.getNow(null).cpg().tell(new Cpg.IfNobodyHasLeft(group, action));
+    }
+
+    @Override
+    public CompletionStage<SortedMap<String, List<GroupMember>>> groups(final Set<String> names) {
+        return requests.request((started, groups) -> started.cpg().tell(new Cpg.GetMembers(names, groups)));
+    }
+
+    @Override
+    public CompletionStage<SortedMap<String, List<GroupMember>>> takeChangedGroups(final Runnable onNext) {
+        return requests.request((started, groups) -> started.cpg().tell(new Cpg.TakeChangedGroups(onNext, groups)));
     }
 
     @Override

@@ -15,12 +15,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 
 /** What the keeper of a node and its replicas tell each other. Safe from any thread. */
 public final class Keeping {
@@ -50,9 +54,11 @@ public final class Keeping {
     /** What one replica reports to the keeper that has opened it. */
     public static final class Note {
         private final Runnable wake;
+        private final Runnable onChanged;
         private final CompletableFuture<Void> adopted = new CompletableFuture<>();
         private final CompletableFuture<Void> asked = new CompletableFuture<>();
         private volatile boolean isUsed;
+        private volatile boolean isServing;
         private volatile boolean isNew;
         private volatile boolean hasNoLocks;
         private volatile boolean isRead;
@@ -60,13 +66,17 @@ public final class Keeping {
         private volatile boolean isDestroyed;
         private volatile boolean isUnneeded;
 
-        private Note(final Runnable wake) {
+        private Note(final Runnable wake, final Runnable onChanged) {
             this.wake = wake;
+            this.onChanged = onChanged;
         }
 
         /** A command was applied, or a client has asked for the state. */
         public void onUse() {
-            isUsed = true;
+            if (!isUsed) {
+                isUsed = true;
+                onChanged.run();
+            }
         }
 
         /** A client wants the state, or it is on the disk, so the keeper does not merely follow other nodes. */
@@ -82,10 +92,18 @@ public final class Keeping {
             return asked.isDone();
         }
 
-        /** Updates the two cases in which nothing would be lost if all replicas ended. */
-        public void onContent(final boolean isNowNew, final boolean isTableWithoutLocks) {
-            isNew = isNowNew;
-            hasNoLocks = isTableWithoutLocks;
+        /** Updates whether the replica serves, and the two cases in which nothing would be lost if all ended. */
+        public void onContent(final boolean isNowServing, final boolean isNowNew, final boolean isTableWithoutLocks) {
+            if (isServing != isNowServing || isNew != isNowNew || hasNoLocks != isTableWithoutLocks) {
+                isServing = isNowServing;
+                isNew = isNowNew;
+                hasNoLocks = isTableWithoutLocks;
+                onChanged.run();
+            }
+        }
+
+        public boolean isServing() {
+            return isServing;
         }
 
         /** Whether the state has never begun. */
@@ -118,6 +136,7 @@ public final class Keeping {
 
         public void onDestroyed() {
             isDestroyed = true;
+            onChanged.run();
         }
 
         public boolean isDestroyed() {
@@ -128,6 +147,7 @@ public final class Keeping {
         public void onUnneeded() {
             if (!isUnneeded) {
                 isUnneeded = true;
+                onChanged.run();
                 wake.run();
             }
         }
@@ -156,18 +176,20 @@ public final class Keeping {
     private final Set<String> declined = new ConcurrentSkipListSet<>();
     private final Map<String, Leavers> leavers = new ConcurrentSkipListMap<>();
     private final CompletableFuture<Void> begun = new CompletableFuture<>();
+    private final Set<String> changed = new ConcurrentSkipListSet<>();
+    private final AtomicReference<Runnable> onNextChange = new AtomicReference<>();
     private volatile Host host = Host.NONE;
     private volatile ClusterId cluster = ClusterId.NONE;
     private volatile boolean hasHadQuorum;
     private volatile NodeSet keepers = NodeSet.EMPTY;
-    private volatile List<Replicas.Status> missing = List.of();
+    private volatile Map<String, Replicas.Status> missing = Map.of();
 
     Keeping() {}
 
     /** This node has a keeper from now on. */
     public void begin(final Host where) {
         host = where;
-        missing = List.of(new Replicas.Status(KEEPERS, false, "the keeper is looking for its states"));
+        missing(List.of(new Replicas.Status(KEEPERS, false, "the keeper is looking for its states")));
         begun.complete(null);
     }
 
@@ -180,9 +202,25 @@ public final class Keeping {
         return begun;
     }
 
+    /** The keeper must look at this group again. It looks at no others, so that an idle state costs it nothing. */
+    public void onChanged(final String group) {
+        if (host != Host.NONE) {
+            changed.add(group);
+            Optional.ofNullable(onNextChange.getAndSet(null)).ifPresent(Runnable::run);
+        }
+    }
+
+    /** What {@link #onChanged} was told since the last call. {@code onNext} runs once, when there is more. */
+    public SortedSet<String> takeChanged(final Runnable onNext) {
+        onNextChange.set(onNext);
+        final SortedSet<String> taken = new TreeSet<>(changed);
+        taken.forEach(changed::remove);
+        return taken;
+    }
+
     /** Makes the next replica of this group that of a keeper. {@code wake} runs when the keeper should look at it. */
     public Note add(final String group, final Runnable wake) {
-        final Note note = new Note(wake);
+        final Note note = new Note(wake, () -> onChanged(group));
         notes.put(group, note);
         return note;
     }
@@ -202,6 +240,7 @@ public final class Keeping {
         final Note note = notes.remove(group);
         if (note != null) {
             note.isTakenOver = true;
+            onChanged(group);
             if (isAdopted) {
                 note.adopted.complete(null);
             }
@@ -212,6 +251,7 @@ public final class Keeping {
     public void onStored(final String group) {
         if (host != Host.NONE) {
             stored.add(group);
+            onChanged(group);
         }
     }
 
@@ -225,6 +265,7 @@ public final class Keeping {
         if (host != Host.NONE) {
             leavers.put(group, members);
             stored.remove(group);
+            onChanged(group);
         }
     }
 
@@ -237,17 +278,13 @@ public final class Keeping {
 
     /** Updates whether the keeper beside an application is not to follow this state in memory. */
     public void setDeclined(final String group, final boolean isDeclined) {
-        if (isDeclined && host == Host.APPLICATION) {
-            declined.add(group);
-        } else {
-            declined.remove(group);
+        if ((isDeclined && host == Host.APPLICATION) ? declined.add(group) : declined.remove(group)) {
+            onChanged(group);
         }
     }
 
-    /** The states that are declined, among these that other nodes have open. The others are forgotten. */
-    public Set<String> declinedAmong(final Set<String> groups) {
-        declined.retainAll(groups);
-        return Set.copyOf(declined);
+    public boolean isDeclined(final String group) {
+        return declined.contains(group);
     }
 
     /** The ring has quorum, and this identity; {@link ClusterId#NONE} while its members disagree. */
@@ -281,10 +318,10 @@ public final class Keeping {
 
     /** Updates which groups the keeper should have and has not. */
     public void missing(final List<Replicas.Status> now) {
-        missing = List.copyOf(now);
+        missing = now.stream().collect(Collectors.toUnmodifiableMap(Replicas.Status::group, status -> status));
     }
 
-    List<Replicas.Status> missing() {
+    Map<String, Replicas.Status> missing() {
         return missing;
     }
 

@@ -4,8 +4,11 @@
  */
 package io.totemic.spi;
 
+import io.totemic.budget.Fill;
+import io.totemic.cpg.core.ClosedGroups;
 import io.totemic.memory.StateBudget;
 import io.totemic.storage.RecordFiles;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +21,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 public final class NewStates {
 
+    /** A node names all its groups in one message when a ring forms. The rest is for groups that are no states. */
+    private static final int NAMES_MAX_BYTES = ClosedGroups.JOIN_LIST_MAX_BYTES / 8 * 7;
+
+    /** What that message needs for a group with one member, beside its name. */
+    private static final int BYTES_BESIDE_NAME = 1 + 2 * Integer.BYTES;
+
     private final StateBudget budget;
     private final Keeping keeping;
     private final RecordFiles files;
@@ -29,6 +38,7 @@ public final class NewStates {
 
     private long dataBytes;
     private long tableBytes;
+    private long nameBytes;
 
     NewStates(final StateBudget budget, final Keeping keeping, final RecordFiles files) {
         this.budget = budget;
@@ -54,9 +64,10 @@ public final class NewStates {
         synchronized (this) {
             final Optional<String> refusal = budget.refusalToOpen(
                             group, holdsData(group) ? dataBytes : tableBytes, dataBytes + tableBytes)
+                    .or(() -> refusalOfName(group))
                     .filter(reason -> !mayExist(group));
             if (refusal.isEmpty() && holdsByGroup.merge(group, 1, Integer::sum) == 1) {
-                count(group, StateBudget.emptyBytesOf(group));
+                count(group, 1);
             }
             return refusal;
         }
@@ -65,7 +76,7 @@ public final class NewStates {
     /** Undoes one {@link #admit}. */
     public synchronized void release(final String group) {
         if (holdsByGroup.compute(group, (same, holds) -> holds == 1 ? null : holds - 1) == null) {
-            count(group, -StateBudget.emptyBytesOf(group));
+            count(group, -1);
         }
     }
 
@@ -74,7 +85,21 @@ public final class NewStates {
         return dataBytes + tableBytes;
     }
 
-    private void count(final String group, final long bytes) {
+    private Optional<String> refusalOfName(final String group) {
+        return nameBytes + nameBytesOf(group) <= NAMES_MAX_BYTES
+                ? Optional.empty()
+                : Optional.of(
+                        "the names of the " + holdsByGroup.size() + " open states take " + Fill.of(NAMES_MAX_BYTES)
+                                + ", which is the most: use shorter names, or remove states with totemic data destroy");
+    }
+
+    private static int nameBytesOf(final String group) {
+        return group.getBytes(StandardCharsets.UTF_8).length + BYTES_BESIDE_NAME;
+    }
+
+    private void count(final String group, final int sign) {
+        final long bytes = sign * StateBudget.emptyBytesOf(group);
+        nameBytes += (long) sign * nameBytesOf(group);
         if (holdsData(group)) {
             dataBytes += bytes;
         } else {

@@ -26,6 +26,8 @@ import io.totemic.settings.NodeSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.Done;
@@ -80,6 +82,16 @@ public interface NodeServices extends TotemicNode.Services {
 
     /** Runs {@code action} on the ring loop, unless this node may have seen a member leave the group. */
     void ifNobodyHasLeft(String group, Runnable action);
+
+    /** The members of these groups, without the cost of listing all. One without members has an empty list. */
+    CompletionStage<SortedMap<String, List<GroupMember>>> groups(Set<String> names);
+
+    /**
+     * The same for the groups that have changed since the last call; at first for all. Only for the keeper.
+     *
+     * @param onNext runs once, on the ring loop, when there is another change
+     */
+    CompletionStage<SortedMap<String, List<GroupMember>>> takeChangedGroups(Runnable onNext);
 
     /** What has happened on this node recently. */
     NodeJournal journal();

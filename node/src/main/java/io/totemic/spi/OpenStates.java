@@ -169,6 +169,7 @@ public final class OpenStates {
                 mayStay && entry.isDurable && keeping.host() == Keeping.Host.APPLICATION && !entry.state.hasEnded();
         if (!stays) {
             entry.state.close();
+            keeping.onChanged(wish.group);
         }
     }
 
@@ -187,11 +188,12 @@ public final class OpenStates {
     private synchronized void unreserve(final String group, final boolean isDurable) {
         reserved.computeIfPresent(group, (same, actors) -> actors == 1 ? null : actors - 1);
         keeping.setDeclined(group, !isDurable);
+        keeping.onChanged(group);
     }
 
     /** Runs {@code opener} for the keeper, unless the state has been opened on this node meanwhile. */
     public synchronized <T> Optional<T> keep(final String group, final Supplier<T> opener) {
-        if (reserved.containsKey(group) || entriesOf(group).findAny().isPresent()) {
+        if (isHeld(group)) {
             return Optional.empty();
         }
         isKeeperOpening = true;
@@ -212,6 +214,7 @@ public final class OpenStates {
 
     private synchronized void remove(final String group, final Entry entry) {
         byGroup.computeIfPresent(group, (same, all) -> all.remove(entry) && all.isEmpty() ? null : all);
+        keeping.onChanged(group);
     }
 
     private Stream<Entry> entriesOf(final String group) {
@@ -256,7 +259,12 @@ public final class OpenStates {
                 .toList();
     }
 
-    /** The same, with the groups that actors have reserved. */
+    /** Whether this group is among the {@link #heldGroups}. */
+    public synchronized boolean isHeld(final String group) {
+        return reserved.containsKey(group) || entriesOf(group).findAny().isPresent();
+    }
+
+    /** The {@link #groups}, with those that actors have reserved. */
     public synchronized Set<String> heldGroups() {
         final Set<String> held = new HashSet<>(groups());
         held.addAll(reserved.keySet());

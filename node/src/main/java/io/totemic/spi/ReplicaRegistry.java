@@ -13,6 +13,7 @@ import io.totemic.spi.ReplicaCommand.Exported;
 import io.totemic.spi.ReplicaCommand.ForceRecovery;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,8 +24,9 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -65,18 +67,17 @@ public final class ReplicaRegistry {
         /** Updates why the service does not serve; empty if it does. */
         public void because(final String now) {
             reason = now;
+            doubtful.add(group);
         }
 
         private Status applyTo(final Status status) {
             final String now = reason;
-            return status.isServing() && status.group().equals(group) && !now.isEmpty()
-                    ? new Status(group, false, now)
-                    : status;
+            return status.isServing() && !now.isEmpty() ? new Status(group, false, now) : status;
         }
 
         @Override
         public void close() {
-            delays.remove(this);
+            removeFrom(delays, group, this);
         }
     }
 
@@ -111,12 +112,16 @@ public final class ReplicaRegistry {
         public void status(final boolean isServing, final String reason) {
             status = new Status(status.group(), isServing, reason);
             isStuck = false;
+            if (!isServing || !reason.isEmpty()) {
+                doubtful.add(status.group());
+            }
         }
 
         /** The replica does not serve, and waiting will not change that. */
         public void stuck(final String reason) {
             isStuck = true;
             status = new Status(status.group(), false, reason);
+            doubtful.add(status.group());
         }
 
         /** Updates which nodes this replica knows to be sick. */
@@ -127,6 +132,9 @@ public final class ReplicaRegistry {
         /** Updates the finding that this replica itself does not respond; empty if it does. */
         public void stalled(final List<SickNode> now) {
             stalled = now;
+            if (!now.isEmpty()) {
+                doubtful.add(status.group());
+            }
         }
 
         /** Sets what runs its argument when a node that leaves has waited long enough for this replica. */
@@ -155,11 +163,8 @@ public final class ReplicaRegistry {
         /** Whether an earlier replica on this node has that file, and is not about to give it up. */
         public boolean isSecond() {
             return mayBeSecond
-                    && registrations.values().stream()
-                            .anyMatch(other -> other.number < number
-                                    && other.needsFile
-                                    && !other.isClosing
-                                    && other.status.group().equals(status.group()));
+                    && registrationsOf(status.group()).stream()
+                            .anyMatch(other -> other.number < number && other.needsFile && !other.isClosing);
         }
 
         /** Updates whether no application has the state open. */
@@ -216,18 +221,25 @@ public final class ReplicaRegistry {
 
         @Override
         public void close() {
-            registrations.remove(number);
+            removeFrom(registrations, status.group(), this);
+            forgetIfGone(status.group());
             closed.complete(Done.getInstance());
             exports.forEach(ReplicaRegistry::failAsClosed);
         }
     }
 
-    private final ConcurrentHashMap<Long, Registration> registrations = new ConcurrentHashMap<>();
+    /** By group, the oldest first. The lists do not change. */
+    private final Map<String, List<Registration>> registrations = new ConcurrentSkipListMap<>();
 
-    private final List<String> expected = new CopyOnWriteArrayList<>();
+    /** How often each group is expected. */
+    private final Map<String, Integer> expected = new ConcurrentHashMap<>();
+
+    /** Has all groups that do not serve, so that nobody must look at the others. A group is added after its change. */
+    private final Set<String> doubtful = new ConcurrentSkipListSet<>();
+
     private final Map<String, Status> failures = new ConcurrentHashMap<>();
     private final AtomicLong numbers = new AtomicLong();
-    private final Set<Delay> delays = new CopyOnWriteArraySet<>();
+    private final Map<String, List<Delay>> delays = new ConcurrentHashMap<>();
     private final HostedSessions sessions = new HostedSessions();
     private final NewStates newStates;
     private final Keeping keeping;
@@ -246,20 +258,98 @@ public final class ReplicaRegistry {
 
     /** The status of all replicas, sorted by group. */
     public List<Status> status() {
-        final Map<String, Status> reasons = new TreeMap<>();
-        keeping.missing().forEach(status -> reasons.put(status.group(), status));
-        reasons.putAll(failures);
-        final Set<String> absent = new TreeSet<>(expected);
-        absent.addAll(reasons.keySet());
-        final List<Status> all = new ArrayList<>();
-        registrations.values().stream()
-                .filter(registration -> !registration.isSecond())
-                .forEach(registration -> all.add(registration.status()));
-        all.forEach(status -> absent.remove(status.group()));
-        absent.forEach(group ->
-                all.add(reasons.getOrDefault(group, new Status(group, false, "it is not a member of its group"))));
-        delays.forEach(delay -> all.replaceAll(delay::applyTo));
-        return all.stream().sorted(Comparator.comparing(Status::group)).toList();
+        final Set<String> groups = new TreeSet<>(registrations.keySet());
+        groups.addAll(expected.keySet());
+        groups.addAll(failures.keySet());
+        groups.addAll(keeping.missing().keySet());
+        return groups.stream().flatMap(group -> statusOf(group).stream()).toList();
+    }
+
+    private List<Status> statusOf(final String group) {
+        final List<Status> all = new ArrayList<>(1);
+        for (final Registration registration : registrationsOf(group)) {
+            if (!registration.isSecond()) {
+                all.add(registration.status());
+            }
+        }
+        if (all.isEmpty()) {
+            Optional.ofNullable(failures.get(group))
+                    .or(() -> Optional.ofNullable(keeping.missing().get(group)))
+                    .or(() -> Optional.ofNullable(expected.get(group))
+                            .map(_ -> new Status(group, false, "it is not a member of its group")))
+                    .ifPresent(all::add);
+        }
+        delays.getOrDefault(group, List.of()).forEach(delay -> all.replaceAll(delay::applyTo));
+        return all;
+    }
+
+    /** The groups that do not serve, or only count as serving. */
+    public Set<String> unservedGroups() {
+        final Set<String> unserved = new HashSet<>(doubtfulGroups());
+        keeping.missing().keySet().stream().filter(this::isUnserved).forEach(unserved::add);
+        return unserved;
+    }
+
+    private synchronized List<String> doubtfulGroups() {
+        final List<String> groups = List.copyOf(doubtful);
+        // In this order, so that a change in between is not lost.
+        groups.forEach(doubtful::remove);
+        final List<String> unserved = groups.stream()
+                .filter(group -> isUnserved(group) || isStalled(group))
+                .toList();
+        doubtful.addAll(unserved);
+        return unserved;
+    }
+
+    /** A node without clients never asks for the doubtful groups, and must not collect the names of closed states. */
+    private void forgetIfGone(final String group) {
+        if (!isKnown(group)) {
+            doubtful.remove(group);
+        }
+        // Asked again, because the state may have been opened anew meanwhile.
+        if (isKnown(group)) {
+            doubtful.add(group);
+        }
+    }
+
+    private boolean isKnown(final String group) {
+        return registrations.containsKey(group) || expected.containsKey(group) || failures.containsKey(group);
+    }
+
+    private boolean isUnserved(final String group) {
+        return statusOf(group).stream()
+                .anyMatch(status -> !status.isServing() || !status.reason().isEmpty());
+    }
+
+    private boolean isStalled(final String group) {
+        return registrationsOf(group).stream().anyMatch(registration -> !registration.stalled.isEmpty());
+    }
+
+    private List<Registration> registrationsOf(final String group) {
+        return registrations.getOrDefault(group, List.of());
+    }
+
+    private Stream<Registration> all() {
+        return registrations.values().stream().flatMap(List::stream);
+    }
+
+    private Optional<Registration> oldestOf(final String group) {
+        return registrationsOf(group).stream().findFirst();
+    }
+
+    private static <T> void addTo(final Map<String, List<T>> byGroup, final String group, final T added) {
+        byGroup.merge(
+                group,
+                List.of(added),
+                (had, more) -> Stream.concat(had.stream(), more.stream()).toList());
+    }
+
+    private static <T> void removeFrom(final Map<String, List<T>> byGroup, final String group, final T removed) {
+        byGroup.computeIfPresent(group, (_, had) -> {
+            final List<T> rest =
+                    had.stream().filter(each -> !each.equals(removed)).toList();
+            return rest.isEmpty() ? null : rest;
+        });
     }
 
     /** A state that the application does not use must not take the application out of service. */
@@ -287,8 +377,7 @@ public final class ReplicaRegistry {
     /** What operators see of the replica of this group; null if there is none. */
     @InternalApi
     public Content contentOf(final String group) {
-        final Registration registration = oldestByGroup().get(group);
-        return registration == null ? null : registration.content.get();
+        return oldestOf(group).map(registration -> registration.content.get()).orElse(null);
     }
 
     /** The sessions of the clients that this node acts for. */
@@ -314,18 +403,13 @@ public final class ReplicaRegistry {
      * timeout, since a replica may hang.
      */
     public Map<String, CompletableFuture<Exported>> export(final List<String> groups, final Cut cut) {
-        final Map<String, Registration> open = oldestByGroup();
         final Map<String, CompletableFuture<Exported>> records = new TreeMap<>();
         final List<CompletableFuture<?>> ready = new ArrayList<>();
         for (final String group : groups) {
             final Export export = new Export(cut, new CompletableFuture<>(), new CompletableFuture<>());
             records.put(group, export.records());
             ready.add(CompletableFuture.anyOf(export.isReady(), export.records()));
-            if (open.containsKey(group)) {
-                open.get(group).export(export);
-            } else {
-                failAsClosed(export);
-            }
+            oldestOf(group).ifPresentOrElse(oldest -> oldest.export(export), () -> failAsClosed(export));
         }
         final var _ = CompletableFuture.allOf(ready.toArray(CompletableFuture<?>[]::new))
                 .whenComplete((all, someFailure) -> cut.fix());
@@ -338,14 +422,13 @@ public final class ReplicaRegistry {
 
     private Map<String, Registration> oldestByGroup() {
         final Map<String, Registration> oldest = new TreeMap<>();
-        new TreeMap<>(registrations).values().forEach(each -> oldest.putIfAbsent(each.status.group(), each));
+        registrations.forEach((group, ofGroup) -> oldest.put(group, ofGroup.getFirst()));
         return oldest;
     }
 
     /** The nodes whose replicas hold up those on this node, or are left out by them; sorted, and each finding once. */
     public List<SickNode> sickNodes() {
-        return registrations.values().stream()
-                .flatMap(registration -> Stream.concat(registration.sick.stream(), registration.stalled.stream()))
+        return all().flatMap(registration -> Stream.concat(registration.sick.stream(), registration.stalled.stream()))
                 .distinct()
                 .sorted(Comparator.comparing(SickNode::node).thenComparing(SickNode::symptom))
                 .toList();
@@ -353,42 +436,35 @@ public final class ReplicaRegistry {
 
     /** Has the replicas of these groups show that they respond. One that does not stops counting as serving. */
     public void check(final Set<String> groups) {
-        registrations.values().stream()
-                .filter(each -> groups.contains(each.status.group()))
-                .forEach(each -> each.check.run());
+        new TreeSet<>(groups).forEach(group -> registrationsOf(group).forEach(each -> each.check.run()));
     }
 
     /** The groups whose replicas on this node do not respond. */
     public Set<String> stalledGroups() {
-        return registrations.values().stream()
-                .filter(registration -> !registration.stalled.isEmpty())
-                .map(registration -> registration.status.group())
-                .collect(Collectors.toUnmodifiableSet());
+        return doubtfulGroups().stream().filter(this::isStalled).collect(Collectors.toUnmodifiableSet());
     }
 
     /** Whether the actor with this path is one of the replicas. */
     public boolean runsIn(final ActorPath actor) {
         // A replica registers a message adapter, which is its child.
-        return registrations.values().stream()
-                .anyMatch(registration -> registration.replica.path().parent().equals(actor));
+        return all().anyMatch(
+                        registration -> registration.replica.path().parent().equals(actor));
     }
 
     /** Sends {@link ForceRecovery}. Answers false if this node has no replica of the group. */
     public CompletionStage<Boolean> forceRecovery(final String group) {
-        for (final Registration registration : registrations.values()) {
-            if (registration.status.group().equals(group)) {
-                final CompletableFuture<Boolean> isNeeded = new CompletableFuture<>();
-                registration.replica.tell(new ForceRecovery(isNeeded));
-                return isNeeded.applyToEither(registration.closed.thenApply(done -> false), Function.identity());
-            }
+        final Registration registration = oldestOf(group).orElse(null);
+        if (registration == null) {
+            return CompletableFuture.completedFuture(false);
         }
-        return CompletableFuture.completedFuture(false);
+        final CompletableFuture<Boolean> isNeeded = new CompletableFuture<>();
+        registration.replica.tell(new ForceRecovery(isNeeded));
+        return isNeeded.applyToEither(registration.closed.thenApply(done -> false), Function.identity());
     }
 
     /** Completes when other nodes have the state of all replicas, or when the time limit for that has expired. */
     public CompletionStage<Void> handOver() {
-        return CompletableFuture.allOf(
-                registrations.values().stream().map(Registration::depart).toArray(CompletableFuture<?>[]::new));
+        return CompletableFuture.allOf(all().map(Registration::depart).toArray(CompletableFuture<?>[]::new));
     }
 
     /**
@@ -401,13 +477,15 @@ public final class ReplicaRegistry {
         newStates.admit(group).ifPresent(refusal -> {
             throw new IllegalStateException(refusal);
         });
-        expected.add(group);
+        expected.merge(group, 1, Integer::sum);
+        doubtful.add(group);
         final AtomicBoolean isExpected = new AtomicBoolean(true);
         return () -> {
             if (isExpected.getAndSet(false)) {
                 newStates.release(group);
-                expected.remove(group);
+                expected.compute(group, (_, times) -> times == 1 ? null : times - 1);
                 failures.remove(group);
+                forgetIfGone(group);
             }
         };
     }
@@ -415,28 +493,28 @@ public final class ReplicaRegistry {
     /** Registers a service that needs more than its replica to serve, at first for this reason. */
     public Delay delay(final String group, final String reason) {
         final Delay delay = new Delay(group, reason);
-        delays.add(delay);
+        addTo(delays, group, delay);
+        doubtful.add(group);
         return delay;
     }
 
     /** Why the replica of this group does not serve; empty if it does, or if there is none. */
     public Optional<String> reasonOf(final String group) {
-        return status().stream()
-                .filter(status ->
-                        status.group().equals(group) && !status.reason().isEmpty())
+        return statusOf(group).stream()
+                .filter(status -> !status.reason().isEmpty())
                 .map(Status::reason)
                 .findFirst();
     }
 
     /** How the replica of this group has last caught up; empty if it never had to. */
     public Optional<CaughtUp> lastCatchUp(final String group) {
-        return Optional.ofNullable(oldestByGroup().get(group)).map(each -> each.caughtUp);
+        return oldestOf(group).map(each -> each.caughtUp);
     }
 
     /** The replica that this actor has spawned will stop soon, so another one of its group may wait for its file. */
-    public void onClosing(final ActorPath owner) {
+    public void onClosing(final String group, final ActorPath owner) {
         // A replica registers a message adapter, which is its child.
-        registrations.values().stream()
+        registrationsOf(group).stream()
                 .filter(registration ->
                         registration.replica.path().parent().parent().equals(owner))
                 .forEach(registration -> registration.isClosing = true);
@@ -445,7 +523,8 @@ public final class ReplicaRegistry {
     /** Registers a replica that has started. */
     public Registration register(final String group, final ActorRef<ReplicaCommand> replica) {
         final Registration registration = new Registration(numbers.incrementAndGet(), group, replica);
-        registrations.put(registration.number, registration);
+        addTo(registrations, group, registration);
+        doubtful.add(group);
         failures.remove(group);
         return registration;
     }

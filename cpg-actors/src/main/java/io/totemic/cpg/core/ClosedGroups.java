@@ -29,6 +29,7 @@ import io.totemic.totem.core.DeliveredMessage;
 import io.totemic.totem.core.ServiceEvent;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -193,6 +194,7 @@ public final class ClosedGroups {
         if (refusal != null) {
             if (refusal instanceof SendResult.TryAgain) {
                 local.isTryingAgain = true;
+                locals.onSending(local);
             }
             return refusal;
         }
@@ -287,6 +289,7 @@ public final class ClosedGroups {
         final LocalMember local = locals.find(member);
         if (local != null) {
             local.isTryingAgain = true;
+            locals.onSending(local);
             outbox.notifyFlowControl(out);
         }
     }
@@ -298,6 +301,7 @@ public final class ClosedGroups {
             out.add(new CpgEffect.CompleteWait(ticket));
         } else {
             local.awaitingCapacity.add(ticket);
+            locals.onSending(local);
         }
     }
 
@@ -306,7 +310,7 @@ public final class ClosedGroups {
         if (turns.onTime(nowNs, pauses)) {
             outbox.resume(out);
         }
-        for (final LocalMember local : List.copyOf(locals.all())) {
+        for (final LocalMember local : locals.behind()) {
             final Subscription subscription = local.subscription;
             if (subscription.stalledNs(nowNs) >= settings.stallNs()) {
                 backlog.onEvicted();
@@ -664,6 +668,7 @@ public final class ClosedGroups {
         if (local.subscription.offer(event, nowNs)) {
             out.add(new CpgEffect.Tell(local.member, event));
         } else if (local.subscription.backlogBytes() > before) {
+            locals.onBehind(local);
             backlog.onWaiting(event, locals.all(), out);
         }
     }
@@ -683,6 +688,21 @@ public final class ClosedGroups {
     /** All groups by name, each with its members in ascending order. */
     public SortedMap<String, List<GroupMember>> groups() {
         return directory.groups();
+    }
+
+    /** The members of these groups. One without members has an empty list. */
+    public SortedMap<String, List<GroupMember>> groups(final Set<String> names) {
+        return directory.groups(names);
+    }
+
+    /** The same for the groups that have changed since the last call; at first for all. */
+    public SortedMap<String, List<GroupMember>> takeChangedGroups() {
+        return directory.takeChanged();
+    }
+
+    /** Whether {@link #takeChangedGroups} has news. */
+    public boolean hasChangedGroups() {
+        return directory.hasChanged();
     }
 
     /** The current values of the counters. */

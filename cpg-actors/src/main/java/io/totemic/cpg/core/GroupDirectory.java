@@ -33,6 +33,12 @@ public final class GroupDirectory {
     private final TreeMap<GroupMember, String> groupOf = new TreeMap<>();
     private final TreeMap<String, TreeSet<GroupMember>> membersOf = new TreeMap<>();
 
+    /** Null until someone asks for changes. */
+    private Set<String> changed;
+
+    /** The result of {@link #groups()}; null after a change. */
+    private SortedMap<String, List<GroupMember>> all;
+
     /** The group of a member; null if it is in none. */
     public String groupOf(final GroupMember member) {
         return groupOf.get(member);
@@ -50,9 +56,33 @@ public final class GroupDirectory {
 
     /** All groups by name, each with its members in ascending order. */
     public SortedMap<String, List<GroupMember>> groups() {
+        if (all == null) {
+            all = groups(membersOf.keySet());
+        }
+        return all;
+    }
+
+    SortedMap<String, List<GroupMember>> groups(final Set<String> names) {
         final TreeMap<String, List<GroupMember>> groups = new TreeMap<>();
-        membersOf.forEach((group, members) -> groups.put(group, List.copyOf(members)));
+        names.forEach(group -> groups.put(group, membersOf(group)));
         return Collections.unmodifiableSortedMap(groups);
+    }
+
+    SortedMap<String, List<GroupMember>> takeChanged() {
+        final SortedMap<String, List<GroupMember>> taken = changed == null ? groups() : groups(changed);
+        changed = new HashSet<>();
+        return taken;
+    }
+
+    boolean hasChanged() {
+        return changed != null && !changed.isEmpty();
+    }
+
+    private void onChanged(final String group) {
+        all = null;
+        if (changed != null) {
+            changed.add(group);
+        }
     }
 
     /** The groups with members on {@code node}, and the numbers of these members: that node's join list. */
@@ -68,6 +98,7 @@ public final class GroupDirectory {
 
     private void put(final GroupMember member, final String group) {
         groupOf.put(member, group);
+        onChanged(group);
         membersOf.computeIfAbsent(group, key -> new TreeSet<>()).add(member);
     }
 
@@ -76,6 +107,7 @@ public final class GroupDirectory {
         if (group != null) {
             final TreeSet<GroupMember> members = membersOf.get(group);
             members.remove(member);
+            onChanged(group);
             if (deserted.size() < DESERTED_MAX) {
                 deserted.add(group);
             }

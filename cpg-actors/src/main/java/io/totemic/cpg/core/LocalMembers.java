@@ -8,6 +8,7 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -19,6 +20,11 @@ final class LocalMembers {
     private final NodeId self;
     private final TreeMap<Integer, LocalMember> locals = new TreeMap<>();
     private final TreeMap<String, TreeMap<Integer, LocalMember>> localsOf = new TreeMap<>();
+
+    /** A node may have thousands of members, of which few are busy. Whoever goes through these drops those at rest. */
+    private final TreeMap<Integer, LocalMember> sending = new TreeMap<>();
+
+    private final TreeMap<Integer, LocalMember> behind = new TreeMap<>();
     private int joinListBytes;
     private int nextNumber = 1;
     private int nextOfProcess;
@@ -61,6 +67,8 @@ final class LocalMembers {
 
     void remove(final LocalMember local) {
         locals.remove(local.member.number());
+        sending.remove(local.member.number());
+        behind.remove(local.member.number());
         final TreeMap<Integer, LocalMember> others = localsOf.get(local.group);
         others.remove(local.member.number());
         if (others.isEmpty()) {
@@ -94,6 +102,32 @@ final class LocalMembers {
 
     Collection<LocalMember> all() {
         return locals.values();
+    }
+
+    /** The member has begun a large message, or waits for capacity. */
+    void onSending(final LocalMember local) {
+        sending.put(local.member.number(), local);
+    }
+
+    /** The members of which that is still true, in ascending order. */
+    Collection<LocalMember> sending() {
+        if (sending.isEmpty()) {
+            return List.of();
+        }
+        sending.values()
+                .removeIf(local -> local.large == null && !local.isTryingAgain && local.awaitingCapacity.isEmpty());
+        return sending.values();
+    }
+
+    /** An event waits for the member. */
+    void onBehind(final LocalMember local) {
+        behind.put(local.member.number(), local);
+    }
+
+    /** A copy of the members for which events wait, in ascending order. */
+    List<LocalMember> behind() {
+        behind.values().removeIf(local -> local.subscription.backlogBytes() == 0);
+        return List.copyOf(behind.values());
     }
 
     TreeMap<String, TreeMap<Integer, LocalMember>> byGroup() {

@@ -68,6 +68,7 @@ final class Outbox {
         }
         if (payload.length > CpgMessage.PIECE_MAX_BYTES) {
             local.large = new LargeMessage(payload, payload.length, options, local.chains++, CHUNK_BYTES);
+            locals.onSending(local);
             submitChunks(local, out);
         } else {
             local.sent.addLast(payload);
@@ -86,6 +87,7 @@ final class Outbox {
             }
             local.large =
                     new LargeMessage(part.bytes(), part.wholeLength(), SendOptions.AGREED, local.chains++, CHUNK_BYTES);
+            locals.onSending(local);
         } else if (local.large == null || !local.large.add(part)) {
             return false;
         }
@@ -117,7 +119,7 @@ final class Outbox {
 
     /** Lets those continue whose reason to wait has gone. */
     void resume(final Effects<CpgEffect> out) {
-        for (final LocalMember local : locals.all()) {
+        for (final LocalMember local : locals.sending()) {
             if (local.large != null) {
                 submitChunks(local, out);
             }
@@ -158,7 +160,7 @@ final class Outbox {
 
     /** Notifies those whose messages were refused that there is capacity again. */
     void notifyFlowControl(final Effects<CpgEffect> out) {
-        for (final LocalMember local : locals.all()) {
+        for (final LocalMember local : locals.sending()) {
             if (!(local.isTryingAgain || !local.awaitingCapacity.isEmpty()) || !isOpen(local)) {
                 continue;
             }

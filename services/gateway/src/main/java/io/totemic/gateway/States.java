@@ -4,7 +4,6 @@
  */
 package io.totemic.gateway;
 
-import io.totemic.Replicas;
 import io.totemic.TotemicNode;
 import io.totemic.clientprotocol.Answer;
 import io.totemic.clientprotocol.Call;
@@ -33,7 +32,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the states that clients name, and has them opened if need be. Part of the actor. */
@@ -85,10 +83,7 @@ final class States {
 
     /** The groups whose replicas on this node do not serve. */
     Set<String> unservedGroups() {
-        return NodeServices.of(node).registry().status().stream()
-                .filter(status -> !status.isServing() || !status.reason().isEmpty())
-                .map(Replicas.Status::group)
-                .collect(Collectors.toSet());
+        return NodeServices.of(node).registry().unservedGroups();
     }
 
     /** Returns whether the question need not wait: its states take calls, or it has been refused. */
@@ -265,7 +260,8 @@ final class States {
         } else if (delay.isPresent()) {
             question.refuse(Refusal.STATE_NOT_SERVING, call.state() + " is being opened: " + delay.get());
         } else {
-            node.groups()
+            NodeServices.of(node)
+                    .groups(Set.of(call.state().group()))
                     .whenComplete((groups, failure) -> question.answer(
                             failure == null
                                             && groups.getOrDefault(call.state().group(), List.of())

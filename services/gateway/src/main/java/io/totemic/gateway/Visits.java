@@ -80,8 +80,8 @@ final class Visits implements LockScope.Holding {
         }
         if (!byState.containsKey(call.state())) {
             if (byState.size() + lost.size() >= Limits.STATES_IN_SESSION_MAX) {
-                return CompletableFuture.completedFuture(Refusal.TOO_MANY_STATES.because(
-                        "a session can use at most " + Limits.STATES_IN_SESSION_MAX + " states"));
+                return CompletableFuture.completedFuture(Refusal.TOO_MANY_STATES.because("a session can use at most "
+                        + Limits.STATES_IN_SESSION_MAX + " states: spread them over several clients"));
             }
             state.onListed(begin(call.state(), state, true));
         }

@@ -25,11 +25,14 @@ import io.totemic.spi.StateType;
 import io.totemic.spi.StateTypes;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -42,11 +45,20 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
 
-/** Reads the directory of groups again and again, and opens and closes states as {@link Holdings} says. */
+/**
+ * Opens and closes states as {@link Holdings} says. It looks only at states of which it has news, and has no timer
+ * while all are at rest.
+ */
 final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
 
     private static final Logger REPLICA = NodeLoggers.get("totemic.REPLICA");
+
+    /** News waits so long, so that an application which starts at the same time opens its states itself. */
+    private static final Duration NEWS_GATHERED_FOR = Duration.ofMillis(100);
+
+    /** A state that waits for something that does not announce itself, such as memory, is looked at so often. */
     private static final Duration INTERVAL = Duration.ofMillis(200);
+
     private static final Duration LISTED_AGAIN_AFTER = Duration.ofSeconds(5);
 
     /** Each attempt interrupts the other replicas for a round, so a replica that has failed is not opened at once. */
@@ -59,6 +71,8 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
 
     record Look() implements Command {}
 
+    private record News() implements Command {}
+
     private record ListFiles() implements Command {}
 
     private record Listed(Map<String, Long> fileBytes) implements Command {}
@@ -67,8 +81,14 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
 
     private record VerdictReceived(QuorumStatus status) implements Command {}
 
-    /** {@code held} are the states that were open on this node before the directory was read. */
-    private record Seen(Map<String, List<GroupMember>> directory, Set<String> held) implements Command {}
+    /**
+     * The groups whose members have changed.
+     *
+     * @param reviewed the states that were looked at before the directory was read
+     * @param held those of them that were open on this node then
+     */
+    private record Seen(Map<String, List<GroupMember>> changes, Set<String> reviewed, Set<String> held)
+            implements Command {}
 
     private record NodeEnded() implements Command {}
 
@@ -82,6 +102,15 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
     private final SchedulerClock clock;
     private final Holdings holdings = new Holdings();
     private final Map<String, Long> stoppedAtNs = new TreeMap<>();
+
+    private final Map<String, List<GroupMember>> directory = new HashMap<>();
+    private final Runnable onNews;
+
+    /** The states for the next look, beside those of which there is news by then. */
+    private final Set<String> unsettled = new TreeSet<>();
+
+    private boolean isGathering;
+    private boolean isReportPutOff;
 
     /** Whether the files or the directory are being read. */
     private boolean isReading = true;
@@ -106,6 +135,8 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
         room = new Room(NodeServices.of(node), desk);
         isDaemon = keeping.host() == Keeping.Host.DAEMON;
         clock = SchedulerClock.of(context.getSystem());
+        final ActorRef<Command> self = context.getSelf();
+        onNews = () -> self.tell(new News());
         // A new ring may bring states, and the keeper must not seem ready without them.
         final CompletionStage<?> subscribed = NodeServices.of(node)
                 .tellQuorum(new VoteQuorum.SubscribeToRosters(context.messageAdapter(
@@ -132,6 +163,7 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
                 .onMessage(Listed.class, this::onListed)
                 .onMessage(NotListed.class, this::onNotListed)
                 .onMessage(Look.class, message -> look())
+                .onMessage(News.class, message -> gatherNews())
                 .onMessage(VerdictReceived.class, this::onVerdict)
                 .onMessage(Seen.class, this::onSeen)
                 .onMessage(NodeEnded.class, message -> Behaviors.stopped())
@@ -164,40 +196,59 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
         holdings.onRing(received.status.ringId(), clock.nowNs());
         if (received.status.verdict().isQuorate()) {
             if (isDaemon && !keeping.hasHadQuorum()) {
-                StateTypes.ALL.forEach(type -> type.defaultGroup().ifPresent(holdings::onAsked));
+                StateTypes.ALL.forEach(type -> type.defaultGroup().ifPresent(group -> {
+                    holdings.onAsked(group);
+                    unsettled.add(group);
+                }));
             }
             keeping.onQuorum(received.status.roster().cluster());
         }
         return look();
     }
 
-    private Behavior<Command> look() {
-        isLookDue = isReading;
-        if (!isReading) {
-            isReading = true;
-            final long nowNs = clock.nowNs();
-            final Set<String> requests = desk.requests();
-            final Set<String> serving = NodeServices.of(node).registry().status().stream()
-                    .filter(Replicas.Status::isServing)
-                    .map(Replicas.Status::group)
-                    .collect(Collectors.toSet());
-            desk.open()
-                    .forEach((group, kept) -> review(group, kept, requests.contains(group), serving.contains(group)));
-            // In this order: a state is reported as gone before its replica ends.
-            final Set<String> held = states.heldGroups();
-            keeping.takeLeavers()
-                    .forEach((group, leavers) -> holdings.onGone(group, leavers.ring(), leavers.members(), nowNs));
-            keeping.stored().stream().filter(group -> !held.contains(group)).forEach(holdings::onAsked);
-            requests.forEach(holdings::onAsked);
-            getContext()
-                    .pipeToSelf(
-                            node.groups(),
-                            (groups, failure) -> failure == null ? new Seen(groups, held) : new NodeEnded());
+    private Behavior<Command> gatherNews() {
+        if (!isGathering) {
+            isGathering = true;
+            timers.startSingleTimer(News.class, new Look(), NEWS_GATHERED_FOR);
         }
         return this;
     }
 
-    private void review(final String group, final Kept kept, final boolean isRequested, final boolean isServing) {
+    private Behavior<Command> look() {
+        isLookDue = isReading;
+        if (!isReading) {
+            isReading = true;
+            isGathering = false;
+            timers.cancel(News.class);
+            final long nowNs = clock.nowNs();
+            final Set<String> requests = desk.requests();
+            final Set<String> groups = keeping.takeChanged(onNews);
+            groups.addAll(requests);
+            groups.addAll(holdings.takeDue(nowNs));
+            groups.addAll(unsettled);
+            unsettled.clear();
+            groups.forEach(group -> review(group, requests.contains(group)));
+            // In this order: a state is reported as gone before its replica ends.
+            final Set<String> held = groups.stream().filter(states::isHeld).collect(Collectors.toSet());
+            keeping.takeLeavers()
+                    .forEach((group, leavers) -> holdings.onGone(group, leavers.ring(), leavers.members(), nowNs));
+            groups.stream()
+                    .filter(group -> keeping.stored().contains(group) && !held.contains(group))
+                    .forEach(holdings::onAsked);
+            requests.forEach(holdings::onAsked);
+            getContext()
+                    .pipeToSelf(
+                            NodeServices.of(node).takeChangedGroups(onNews),
+                            (changes, failure) -> failure == null ? new Seen(changes, groups, held) : new NodeEnded());
+        }
+        return this;
+    }
+
+    private void review(final String group, final boolean isRequested) {
+        final Kept kept = desk.open().get(group);
+        if (kept == null) {
+            return;
+        }
         final long nowNs = clock.nowNs();
         if (kept.note().isTakenOver()
                 || (kept.note().isDestroyed() && kept.state().isClosed())) {
@@ -207,19 +258,30 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
             holdings.onOrphaned(group, nowNs);
             close(group);
         } else if (!kept.state().isClosed()) {
-            if (kept.note().isNew()) {
-                holdings.onNew(group);
-            }
-            final boolean isBlank = kept.note().isBlank();
-            if (kept.note().takeUse() || StateTypes.isDefault(group) || (isServing && !isBlank)) {
+            holdings.onContent(group, contentOf(group, kept.note()));
+            if (kept.note().takeUse()) {
                 holdings.onUsed(group, nowNs);
-            } else if (!isBlank) {
-                holdings.onUnknownContent(group);
+            }
+            if (kept.note().isDestroyed()) {
+                unsettled.add(group);
             }
         } else if (isRequested || nowNs - stoppedAtNs.computeIfAbsent(group, same -> nowNs) >= REOPENED_AFTER_NS) {
             holdings.onStopped(group);
             close(group);
+        } else {
+            holdings.onContent(group, Holdings.Content.BLANK);
+            unsettled.add(group);
         }
+    }
+
+    private static Holdings.Content contentOf(final String group, final Keeping.Note note) {
+        if (StateTypes.isDefault(group)) {
+            return Holdings.Content.FILLED;
+        }
+        if (note.isBlank()) {
+            return note.isNew() ? Holdings.Content.NEW : Holdings.Content.BLANK;
+        }
+        return note.isServing() ? Holdings.Content.FILLED : Holdings.Content.UNKNOWN;
     }
 
     private Behavior<Command> onSeen(final Seen seen) {
@@ -227,47 +289,81 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
             // The actor stays, and with it its membership among the keepers.
             return this;
         }
-        keeping.keepers(Keeping.nodesIn(Keeping.KEEPERS, seen.directory));
-        final Holdings.Plan plan = holdings.plan(othersIn(seen.directory), keeping.keepers(), clock.nowNs());
-        for (final String group : plan.toClose()) {
-            REPLICA.atLevel(NodeLoggers.routine())
-                    .log("{}: closed, because it is empty and unused, and only keepers have it open", group);
-            close(group);
-        }
-        final NodeSet others =
-                Keeping.nodesIn(StateBudget.GROUP, seen.directory).minus(NodeSet.of(node.self()));
+        final Set<String> unreviewed = noteChanges(seen.changes);
+        unreviewed.removeAll(seen.reviewed);
+        final NodeSet others = Keeping.nodesIn(StateBudget.GROUP, directory).minus(NodeSet.of(node.self()));
         final Map<String, String> refused = new TreeMap<>();
         final Map<String, String> postponed = new TreeMap<>();
-        plan.toOpen().stream()
-                .filter(group -> !seen.held.contains(group))
-                .forEach(group -> room.delayOf(group, others)
+        for (final String group : seen.reviewed) {
+            final Holdings.Step step = holdings.decide(group, othersIn(group), keeping.keepers(), clock.nowNs());
+            if (step == Holdings.Step.CLOSE) {
+                REPLICA.atLevel(NodeLoggers.routine())
+                        .log("{}: closed, because it is empty and unused, and only keepers have it open", group);
+                close(group);
+            } else if (step == Holdings.Step.OPEN && !seen.held.contains(group)) {
+                room.delayOf(group, others)
                         .ifPresentOrElse(
                                 reason -> postponed.put(group, reason),
-                                () -> open(group, seen.directory.containsKey(group))
-                                        .ifPresent(reason -> refused.put(group, reason))));
-        report(refused, postponed);
+                                () -> open(group, directory.containsKey(group))
+                                        .ifPresent(reason -> refused.put(group, reason)));
+            }
+        }
+        unsettled.addAll(refused.keySet());
+        unsettled.addAll(postponed.keySet());
         isReading = false;
-        timers.startSingleTimer(new Look(), INTERVAL);
+        // States that the directory has brought get a look at once. The keeper must not seem ready without them.
+        unsettled.addAll(unreviewed);
+        isLookDue |= !unreviewed.isEmpty();
+        isReportPutOff = !unreviewed.isEmpty() && !isReportPutOff;
+        if (!isReportPutOff) {
+            report(refused, postponed);
+        }
+        setTimer();
         return isLookDue ? look() : this;
     }
 
-    /** An application needs no replica of a lock table that it does not use, since locks go by votes. */
-    private Map<String, List<GroupMember>> othersIn(final Map<String, List<GroupMember>> directory) {
-        final Set<String> declined = keeping.declinedAmong(directory.keySet());
-        final Map<String, List<GroupMember>> others = new TreeMap<>();
-        directory.forEach((group, members) -> {
-            if (StateTypes.ofKept(group)
-                            .filter(type -> isDaemon || type.holdsData())
-                            .isPresent()
-                    && !declined.contains(group)) {
-                others.put(
-                        group,
-                        members.stream()
-                                .filter(member -> !member.node().equals(node.self()) && !member.isProcess())
-                                .toList());
+    /** Returns the states that these changes of the directory concern. */
+    private Set<String> noteChanges(final Map<String, List<GroupMember>> changes) {
+        final Set<String> concerned = new TreeSet<>();
+        changes.forEach((group, members) -> {
+            directory.compute(group, (_, _) -> members.isEmpty() ? null : members);
+            if (StateTypes.ofKept(group).isPresent() || keeping.isDeclined(group)) {
+                concerned.add(group);
             }
         });
-        return others;
+        final NodeSet keepers = Keeping.nodesIn(Keeping.KEEPERS, directory);
+        if (!keepers.equals(keeping.keepers())) {
+            keeping.keepers(keepers);
+            concerned.addAll(desk.open().keySet());
+        }
+        return concerned;
+    }
+
+    private void setTimer() {
+        final OptionalLong deadlineNs = holdings.nextDeadlineNs();
+        if (!unsettled.isEmpty()) {
+            timers.startSingleTimer(Look.class, new Look(), INTERVAL);
+        } else if (deadlineNs.isPresent()) {
+            timers.startSingleTimer(
+                    Look.class, new Look(), Duration.ofNanos(Math.max(0, deadlineNs.getAsLong() - clock.nowNs())));
+        } else {
+            timers.cancel(Look.class);
+        }
+    }
+
+    /** An application needs no replica of a lock table that it does not use, since locks go by votes. */
+    private List<GroupMember> othersIn(final String group) {
+        if (!directory.containsKey(group)) {
+            keeping.setDeclined(group, false);
+        }
+        final boolean isWanted = StateTypes.ofKept(group)
+                .filter(type -> isDaemon || type.holdsData())
+                .isPresent();
+        return isWanted && !keeping.isDeclined(group)
+                ? directory.getOrDefault(group, List.of()).stream()
+                        .filter(member -> !member.node().equals(node.self()) && !member.isProcess())
+                        .toList()
+                : List.of();
     }
 
     /** Returns why the state is refused; empty if it is open now. */

@@ -7,13 +7,18 @@ package io.totemic.keeper.core;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupMember;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Decides which states a keeper opens and closes. It opens what it is asked for, and what another node has open. It
@@ -34,25 +39,58 @@ public final class Holdings {
     /** Longer than the other keepers need to give up an orphan too. */
     static final long QUIET_NS = 1_000_000_000L;
 
-    /** A state stays in {@code toOpen} until it is reported as opened. */
-    public record Plan(SortedSet<String> toOpen, List<String> toClose) {}
+    /** What to do with a state. It is to be opened until it is reported as opened. */
+    public enum Step {
+        NONE,
+        OPEN,
+        CLOSE
+    }
 
-    /** The members of a group on other nodes, at some moment. */
-    private record Sighting(List<GroupMember> members, long atNs) {}
+    /** What a keeper's replica knows of its state. */
+    public enum Content {
+        /** It has never begun. If all whom the keeper has followed are gone, it is closed. */
+        NEW,
+        /** Nothing would be lost if all replicas ended. */
+        BLANK,
+        /**
+         * The replica does not serve, so it stays open. That is no use: each keeper that closes a table causes a round,
+         * which would otherwise restart the time of the keepers that were about to close it too.
+         */
+        UNKNOWN,
+        FILLED
+    }
+
+    /** An open state. */
+    private static final class Held {
+        private final boolean isFollowed;
+        private List<GroupMember> members = List.of();
+        private Content content = Content.UNKNOWN;
+
+        /** Whether it has been in use ever since the last decision. */
+        private boolean isInUse;
+
+        private long usedAtNs;
+
+        private Held(final boolean isFollowed, final long nowNs) {
+            this.isFollowed = isFollowed;
+            usedAtNs = nowNs;
+        }
+    }
+
+    private record Deadline(long atNs, String group) {}
 
     /** Members of a group that are not followed until this time. */
     private record Ignored(List<GroupMember> members, long untilNs) {}
 
     private final SortedSet<String> asked = new TreeSet<>();
 
-    /** The open states that nobody had asked for. */
-    private final Set<String> followed = new TreeSet<>();
+    private final Map<String, Held> open = new HashMap<>();
 
-    private final Set<String> followedAndNew = new TreeSet<>();
-    private final Set<String> unknown = new TreeSet<>();
+    /** When the passing of time alone changes the decision about a state. */
+    private final Map<String, Deadline> deadlines = new HashMap<>();
 
-    /** The open states, each as it was when it was last in use. */
-    private final Map<String, Sighting> open = new TreeMap<>();
+    private final TreeSet<Deadline> byTime =
+            new TreeSet<>(Comparator.comparingLong(Deadline::atNs).thenComparing(Deadline::group));
 
     /** Members that are about to leave. Keepers that followed them would bring the state back for each other. */
     private final Map<String, Ignored> leaving = new TreeMap<>();
@@ -72,6 +110,7 @@ public final class Holdings {
             ring = current;
             leaving.replaceAll(
                     (group, last) -> new Ignored(last.members, Math.min(last.untilNs, nowNs + LEAVING_AFTER_RING_NS)));
+            leaving.keySet().forEach(this::updateDeadline);
         }
     }
 
@@ -88,32 +127,17 @@ public final class Holdings {
     }
 
     public void onOpened(final String group, final long nowNs) {
-        if (asked.remove(group)) {
-            followed.remove(group);
-        } else {
-            followed.add(group);
-        }
-        open.put(group, new Sighting(List.of(), nowNs));
+        open.put(group, new Held(!asked.remove(group), nowNs));
     }
 
-    /** This open state has content, or was used. */
+    /** This open state was used. */
     public void onUsed(final String group, final long nowNs) {
-        open.computeIfPresent(group, (same, last) -> new Sighting(last.members, nowNs));
+        open.get(group).usedAtNs = nowNs;
     }
 
-    /**
-     * This open state does not serve, so the next plan keeps it open. That is no use: each keeper that closes a table
-     * causes a round, which would otherwise restart the time of the keepers that were about to close it too.
-     */
-    public void onUnknownContent(final String group) {
-        unknown.add(group);
-    }
-
-    /** This open state has not begun. If all whom the keeper has followed are gone, the next plan closes it. */
-    public void onNew(final String group) {
-        if (followed.contains(group)) {
-            followedAndNew.add(group);
-        }
+    /** This open state has this content until further notice. */
+    public void onContent(final String group, final Content content) {
+        open.get(group).content = content;
     }
 
     /** This state was destroyed, or was never wanted, while it had these members on this ring. */
@@ -142,46 +166,78 @@ public final class Holdings {
     }
 
     /**
-     * Decides what to do now.
+     * Decides about one state. Call it after each change of that state, and when it is {@linkplain #takeDue due}.
      *
-     * @param others the members on other nodes of each state that can be kept, read after the last destruction
+     * @param others its members on other nodes, read after the last destruction
      */
-    public Plan plan(final Map<String, List<GroupMember>> others, final NodeSet keepers, final long nowNs) {
-        leaving.replaceAll((group, last) -> new Ignored(
-                last.members.stream()
-                        .filter(others.getOrDefault(group, List.of())::contains)
-                        .toList(),
-                last.untilNs));
-        leaving.values().removeIf(last -> last.members.isEmpty() || nowNs >= last.untilNs);
-        orphanedAtNs.values().removeIf(atNs -> nowNs - atNs >= QUIET_NS);
-        final SortedSet<String> toOpen = new TreeSet<>(asked);
-        others.forEach((group, members) -> {
-            final List<GroupMember> ignored = leaving.containsKey(group) ? leaving.get(group).members : List.of();
-            if (!open.containsKey(group) && !orphanedAtNs.containsKey(group) && !ignored.containsAll(members)) {
-                toOpen.add(group);
-            }
+    public Step decide(final String group, final List<GroupMember> others, final NodeSet keepers, final long nowNs) {
+        leaving.computeIfPresent(group, (_, last) -> {
+            final List<GroupMember> staying =
+                    last.members.stream().filter(others::contains).toList();
+            return staying.isEmpty() || nowNs >= last.untilNs ? null : new Ignored(staying, last.untilNs);
         });
-        return new Plan(toOpen, takeIdle(others, keepers, nowNs));
+        orphanedAtNs.computeIfPresent(group, (_, atNs) -> nowNs - atNs >= QUIET_NS ? null : atNs);
+        final Step step =
+                open.containsKey(group) ? decideOpen(group, others, keepers, nowNs) : decideClosed(group, others);
+        updateDeadline(group);
+        return step;
     }
 
-    private List<String> takeIdle(
-            final Map<String, List<GroupMember>> others, final NodeSet keepers, final long nowNs) {
-        open.replaceAll((group, last) -> {
-            final List<GroupMember> members = others.getOrDefault(group, List.of());
-            // A join counts as a use, so that the time ends on all keepers together.
-            final boolean isUsed = members.stream()
-                    .anyMatch(member -> !keepers.contains(member.node()) || !last.members.contains(member));
-            return new Sighting(members, isUsed ? nowNs : last.atNs);
-        });
-        final List<String> idle = open.keySet().stream()
-                .filter(group -> (nowNs - open.get(group).atNs >= IDLE_NS && !unknown.contains(group))
-                        || (followedAndNew.contains(group)
-                                && open.get(group).members.isEmpty()))
-                .toList();
-        idle.forEach(group -> leaving.put(group, new Ignored(open.remove(group).members, nowNs + LEAVING_NS)));
-        followedAndNew.clear();
-        unknown.clear();
-        followed.retainAll(open.keySet());
-        return idle;
+    private Step decideClosed(final String group, final List<GroupMember> others) {
+        final List<GroupMember> ignored = leaving.containsKey(group) ? leaving.get(group).members : List.of();
+        return asked.contains(group) || (!orphanedAtNs.containsKey(group) && !ignored.containsAll(others))
+                ? Step.OPEN
+                : Step.NONE;
+    }
+
+    private Step decideOpen(
+            final String group, final List<GroupMember> others, final NodeSet keepers, final long nowNs) {
+        final Held held = open.get(group);
+        final boolean isInUse =
+                held.content == Content.FILLED || others.stream().anyMatch(member -> !keepers.contains(member.node()));
+        // A join counts as a use, so that the time ends on all keepers together.
+        if (isInUse || held.isInUse || !held.members.containsAll(others)) {
+            held.usedAtNs = nowNs;
+        }
+        held.isInUse = isInUse;
+        held.members = others;
+        if ((nowNs - held.usedAtNs >= IDLE_NS && held.content != Content.UNKNOWN)
+                || (held.isFollowed && held.content == Content.NEW && others.isEmpty())) {
+            open.remove(group);
+            leaving.put(group, new Ignored(others, nowNs + LEAVING_NS));
+            return Step.CLOSE;
+        }
+        return Step.NONE;
+    }
+
+    private void updateDeadline(final String group) {
+        Optional.ofNullable(deadlines.remove(group)).ifPresent(byTime::remove);
+        Stream.of(
+                        Optional.ofNullable(leaving.get(group)).map(Ignored::untilNs),
+                        Optional.ofNullable(orphanedAtNs.get(group)).map(atNs -> atNs + QUIET_NS),
+                        Optional.ofNullable(open.get(group))
+                                .filter(held -> !held.isInUse && held.content != Content.UNKNOWN)
+                                .map(held -> held.usedAtNs + IDLE_NS))
+                .flatMap(Optional::stream)
+                .min(Comparator.naturalOrder())
+                .map(atNs -> new Deadline(atNs, group))
+                .ifPresent(deadline -> {
+                    deadlines.put(group, deadline);
+                    byTime.add(deadline);
+                });
+    }
+
+    /** When the next state is due; empty if none will be. */
+    public OptionalLong nextDeadlineNs() {
+        return byTime.isEmpty() ? OptionalLong.empty() : OptionalLong.of(byTime.first().atNs);
+    }
+
+    /** The states that need a new decision although nothing has changed. */
+    public List<String> takeDue(final long nowNs) {
+        final List<String> due = new ArrayList<>();
+        while (!byTime.isEmpty() && byTime.first().atNs <= nowNs) {
+            due.add(deadlines.remove(byTime.removeFirst().group).group);
+        }
+        return due;
     }
 }

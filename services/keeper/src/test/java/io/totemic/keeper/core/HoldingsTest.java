@@ -11,7 +11,6 @@ import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupMember;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -32,28 +31,49 @@ final class HoldingsTest {
         holdings.onRing(RING, 0);
     }
 
-    private Holdings.Plan plan(final long nowNs, final GroupMember... members) {
-        return holdings.plan(Map.of("it", List.of(members)), NodeSet.of(KEEPER.node()), nowNs);
+    private Holdings.Step decide(final long nowNs, final GroupMember... members) {
+        return holdings.decide("it", List.of(members), NodeSet.of(KEEPER.node()), nowNs);
+    }
+
+    private void openBlank() {
+        holdings.onOpened("it", 0);
+        holdings.onContent("it", Holdings.Content.BLANK);
+    }
+
+    @Test
+    void shouldHaveADeadlineOnlyWhileTimeAloneCanChangeItsDecision() {
+        openBlank();
+        decide(0, APPLICATION);
+        assertThat(holdings.nextDeadlineNs()).isEmpty();
+
+        decide(7);
+        assertThat(holdings.nextDeadlineNs()).hasValue(7 + Holdings.IDLE_NS);
+        assertThat(holdings.takeDue(6 + Holdings.IDLE_NS)).isEmpty();
+        assertThat(holdings.takeDue(7 + Holdings.IDLE_NS)).containsExactly("it");
+
+        holdings.onContent("it", Holdings.Content.FILLED);
+        decide(7 + Holdings.IDLE_NS);
+        assertThat(holdings.nextDeadlineNs()).isEmpty();
     }
 
     @Test
     void shouldWantAStateUntilItIsOpened() {
-        assertThat(plan(0).toOpen()).isEmpty();
+        assertThat(decide(0)).isEqualTo(Holdings.Step.NONE);
         holdings.onAsked("it");
-        assertThat(plan(1).toOpen()).containsExactly("it");
-        assertThat(plan(2).toOpen()).containsExactly("it");
+        assertThat(decide(1)).isEqualTo(Holdings.Step.OPEN);
+        assertThat(decide(2)).isEqualTo(Holdings.Step.OPEN);
         holdings.onOpened("it", 2);
-        assertThat(plan(3, APPLICATION).toOpen()).isEmpty();
+        assertThat(decide(3, APPLICATION)).isEqualTo(Holdings.Step.NONE);
         holdings.onStopped("it");
-        assertThat(plan(4).toOpen()).containsExactly("it");
+        assertThat(decide(4)).isEqualTo(Holdings.Step.OPEN);
     }
 
     @Test
     void shouldFollowOnlyThoseWhoJoinAfterADestruction() {
         holdings.onGone("it", RING, List.of(APPLICATION, KEEPER), 0);
-        assertThat(plan(1, APPLICATION, KEEPER).toOpen()).isEmpty();
-        assertThat(plan(2, KEEPER).toOpen()).isEmpty();
-        assertThat(plan(3, APPLICATION, KEEPER).toOpen()).containsExactly("it");
+        assertThat(decide(1, APPLICATION, KEEPER)).isEqualTo(Holdings.Step.NONE);
+        assertThat(decide(2, KEEPER)).isEqualTo(Holdings.Step.NONE);
+        assertThat(decide(3, APPLICATION, KEEPER)).isEqualTo(Holdings.Step.OPEN);
     }
 
     /** Seed 733669099610 of the rollouts: a node was restarted between two looks, and created the map again. */
@@ -61,12 +81,12 @@ final class HoldingsTest {
     void shouldFollowAMemberOfTheNextRingThatHasTheNumberOfAnEraser() {
         holdings.onGone("it", RING, List.of(APPLICATION), 0);
         holdings.onRing(RING, 0);
-        assertThat(plan(SOON_NS, APPLICATION).toOpen()).isEmpty();
+        assertThat(decide(SOON_NS, APPLICATION)).isEqualTo(Holdings.Step.NONE);
 
         holdings.onRing(NEXT_RING, SOON_NS);
 
-        assertThat(plan(2 * SOON_NS - 1, APPLICATION).toOpen()).isEmpty();
-        assertThat(plan(2 * SOON_NS, APPLICATION).toOpen()).containsExactly("it");
+        assertThat(decide(2 * SOON_NS - 1, APPLICATION)).isEqualTo(Holdings.Step.NONE);
+        assertThat(decide(2 * SOON_NS, APPLICATION)).isEqualTo(Holdings.Step.OPEN);
     }
 
     @Test
@@ -74,62 +94,63 @@ final class HoldingsTest {
         holdings.onRing(NEXT_RING, 0);
         holdings.onGone("it", RING, List.of(APPLICATION), 0);
 
-        assertThat(plan(SOON_NS, APPLICATION).toOpen()).containsExactly("it");
+        assertThat(decide(SOON_NS, APPLICATION)).isEqualTo(Holdings.Step.OPEN);
     }
 
     /** Seed 415018353118 of the application: the keepers opened an unused election again for each other. */
     @Test
     void shouldNotFollowAKeeperThatIsStillClosingWhenTheRingChanges() {
-        holdings.onOpened("it", 0);
-        plan(0, KEEPER);
-        assertThat(plan(Holdings.IDLE_NS, KEEPER).toClose()).containsExactly("it");
+        openBlank();
+        decide(0, KEEPER);
+        assertThat(decide(Holdings.IDLE_NS, KEEPER)).isEqualTo(Holdings.Step.CLOSE);
 
         holdings.onRing(NEXT_RING, Holdings.IDLE_NS);
 
-        assertThat(plan(Holdings.IDLE_NS + 1, KEEPER).toOpen()).isEmpty();
+        assertThat(decide(Holdings.IDLE_NS + 1, KEEPER)).isEqualTo(Holdings.Step.NONE);
     }
 
     @Test
     void shouldForgetAFileThatWasDestroyedBeforeItWasOpened() {
         holdings.onAsked("it");
         holdings.onGone("it", RING, List.of(), 0);
-        assertThat(plan(1).toOpen()).isEmpty();
+        assertThat(decide(1)).isEqualTo(Holdings.Step.NONE);
     }
 
     @Test
     void shouldNotFollowAnotherKeeperToAnOrphanAtOnce() {
         holdings.onOpened("it", 0);
         holdings.onOrphaned("it", 0);
-        assertThat(plan(1, KEEPER).toOpen()).isEmpty();
-        assertThat(plan(Holdings.QUIET_NS, APPLICATION).toOpen()).containsExactly("it");
+        assertThat(decide(1, KEEPER)).isEqualTo(Holdings.Step.NONE);
+        assertThat(decide(Holdings.QUIET_NS, APPLICATION)).isEqualTo(Holdings.Step.OPEN);
     }
 
     @Test
     void shouldNotCloseWhatAnApplicationHasOpenOrWhatWasUsed() {
-        holdings.onOpened("it", 0);
-        plan(0, APPLICATION);
-        assertThat(plan(Holdings.IDLE_NS, APPLICATION).toClose()).isEmpty();
+        openBlank();
+        decide(0, APPLICATION);
+        assertThat(decide(Holdings.IDLE_NS, APPLICATION)).isEqualTo(Holdings.Step.NONE);
+        decide(Holdings.IDLE_NS);
         holdings.onUsed("it", Holdings.IDLE_NS + 1);
-        assertThat(plan(2 * Holdings.IDLE_NS).toClose()).isEmpty();
-        assertThat(plan(2 * Holdings.IDLE_NS + 1).toClose()).containsExactly("it");
+        assertThat(decide(2 * Holdings.IDLE_NS)).isEqualTo(Holdings.Step.NONE);
+        assertThat(decide(2 * Holdings.IDLE_NS + 1)).isEqualTo(Holdings.Step.CLOSE);
     }
 
     @Test
     void shouldWaitForTheEndOfARoundWithoutRestartingTheTime() {
-        holdings.onOpened("it", 0);
-        plan(0, KEEPER);
-        holdings.onUnknownContent("it");
-        assertThat(plan(Holdings.IDLE_NS).toClose()).isEmpty();
-        assertThat(plan(Holdings.IDLE_NS + 1).toClose()).containsExactly("it");
+        openBlank();
+        decide(0, KEEPER);
+        holdings.onContent("it", Holdings.Content.UNKNOWN);
+        assertThat(decide(Holdings.IDLE_NS)).isEqualTo(Holdings.Step.NONE);
+        holdings.onContent("it", Holdings.Content.BLANK);
+        assertThat(decide(Holdings.IDLE_NS + 1)).isEqualTo(Holdings.Step.CLOSE);
     }
 
     @Test
     void shouldReturnToAKeeperThatHasNotClosed() {
-        holdings.onOpened("it", 0);
-        plan(0, KEEPER);
-        assertThat(plan(Holdings.IDLE_NS, KEEPER).toClose()).containsExactly("it");
-        assertThat(plan(Holdings.IDLE_NS + 1, KEEPER).toOpen()).isEmpty();
-        assertThat(plan(Holdings.IDLE_NS + Holdings.LEAVING_NS, KEEPER).toOpen())
-                .containsExactly("it");
+        openBlank();
+        decide(0, KEEPER);
+        assertThat(decide(Holdings.IDLE_NS, KEEPER)).isEqualTo(Holdings.Step.CLOSE);
+        assertThat(decide(Holdings.IDLE_NS + 1, KEEPER)).isEqualTo(Holdings.Step.NONE);
+        assertThat(decide(Holdings.IDLE_NS + Holdings.LEAVING_NS, KEEPER)).isEqualTo(Holdings.Step.OPEN);
     }
 }

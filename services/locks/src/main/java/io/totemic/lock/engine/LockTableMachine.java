@@ -217,6 +217,11 @@ final class LockTableMachine implements GrantingMachine, HostingMachine<TableSta
     }
 
     @Override
+    public boolean countsGrants() {
+        return true;
+    }
+
+    @Override
     public Footprint footprintOf(final TableState state) {
         return new Footprint(WHEN_FULL, state.heapBytes(), state.bytes(), TableState.BYTES_MAX, state.size());
     }

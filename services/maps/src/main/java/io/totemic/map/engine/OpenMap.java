@@ -50,7 +50,7 @@ final class OpenMap implements OpenState {
         types = kept.isPresent() ? null : settings.codec();
         final Optional<OpenTerms> locks = Optional.of(services.resources().terms());
         calls = MapCalls.owning(spawned, locks, settings.codec(), settings.timeout(), () -> {
-            services.registry().onClosing(spawned.path());
+            services.registry().onClosing(group, spawned.path());
             unexpect.run();
         });
         // The actor may stop before it has heard of a handle.

@@ -101,12 +101,17 @@ final class QueueActor extends AbstractBehavior<QueueSignal> {
         this.clock = clock;
         lease = node.quorum().lease().toCompletableFuture();
         log = new QueueLog(name, longRuns);
-        timers.startTimerWithFixedDelay(new QueueSignal.LookDue(), QueueLog.PERIOD);
         user = NodeServices.of(node).users().add(() -> self.tell(new QueueSignal.Leaving()), () -> {});
         hideTokens = NodeServices.of(node).resources().fencingTokens().addQueue(token -> isClaim(replica, token));
         node.quorum()
                 .subscribe(context.messageAdapter(
                         VerdictChanged.class, changed -> new QueueSignal.VerdictReceived(changed.status())));
+    }
+
+    private void lookLater() {
+        if (log.needsLook() && !timers.isTimerActive(new QueueSignal.LookDue())) {
+            timers.startSingleTimer(new QueueSignal.LookDue(), QueueLog.PERIOD);
+        }
     }
 
     /** Safe from any thread. */
@@ -125,6 +130,7 @@ final class QueueActor extends AbstractBehavior<QueueSignal> {
                     log.look(replica.latest()
                             .filter(now -> isServing)
                             .map(now -> new Surveys(now.view().state(), clock.millis())));
+                    lookLater();
                     return this;
                 })
                 .onMessage(QueueSignal.NotConfirmed.class, message -> {
@@ -194,6 +200,7 @@ final class QueueActor extends AbstractBehavior<QueueSignal> {
             suspensions.onState(now.view().state());
             consumers.onState(now.view().state(), now.view().self());
             log.onState(now.view().state());
+            lookLater();
             timekeeper
                     .onState(now.view().state())
                     .ifPresent(delay -> timers.startSingleTimer(new QueueSignal.ClockDue(), delay));

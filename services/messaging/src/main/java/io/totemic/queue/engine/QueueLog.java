@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 /** Logs what happens in a queue without a caller or a handler hearing of it. Part of the actor. */
 final class QueueLog {
 
-    /** A queue is looked at so often. */
+    /** A queue is looked at so often, unless it is empty. */
     static final Duration PERIOD = Duration.ofSeconds(30);
 
     private static final Logger QUEUE = NodeLoggers.get("totemic.QUEUE");
@@ -34,6 +34,7 @@ final class QueueLog {
     private int lines;
     private long leftOut;
     private int unattendedLooks;
+    private boolean hasJobs;
     private boolean isInOutage;
     private Set<String> late = Set.of();
     private Set<String> suspended = Set.of();
@@ -45,6 +46,7 @@ final class QueueLog {
 
     /** What the first state has is from the replay of the log, and was logged before the restart. */
     void onState(final QueueState state) {
+        hasJobs = !state.jobs().byId().isEmpty();
         final Notices notices = state.notices();
         final long fresh = seen < 0 ? 0 : Math.max(0, notices.count() - seen);
         seen = notices.count();
@@ -103,6 +105,11 @@ final class QueueLog {
                         job,
                         detail);
         }
+    }
+
+    /** Whether the next {@link #look} may have something to log or to forget. */
+    boolean needsLook() {
+        return hasJobs || lines > 0 || leftOut > 0 || unattendedLooks > 0;
     }
 
     /** Called once in each period. {@code serving} is empty while the replica does not serve. */

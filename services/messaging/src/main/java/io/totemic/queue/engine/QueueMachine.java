@@ -122,6 +122,11 @@ record QueueMachine(Supplier<StateLimit> limit, ShownValues values, LongRuns lon
     }
 
     @Override
+    public boolean countsGrants() {
+        return true;
+    }
+
+    @Override
     public Footprint footprintOf(final QueueState state) {
         final JobTable jobs = state.jobs();
         return new Footprint(

@@ -18,6 +18,7 @@ public final class Absences {
     private final Runnable onBegun;
     private volatile Runnable onOverdue = () -> {};
     private volatile boolean isAlwaysWatched;
+    private volatile boolean countsGrants;
     private long ofOthers;
 
     /** {@code onBegun} runs on the ring loop before any other node hears of an absence, and must only pass that on. */
@@ -28,11 +29,17 @@ public final class Absences {
     /** Called before the replica of this machine starts. */
     void watchIfGranting(final StateMachine<?, ?, ?> machine) {
         isAlwaysWatched = machine instanceof GrantingMachine;
+        countsGrants = machine instanceof GrantingMachine granting && granting.countsGrants();
     }
 
     /** Whether the replica must respond even while no other one waits for it. */
     boolean isAlwaysWatched() {
         return isAlwaysWatched;
+    }
+
+    /** See {@link GrantingMachine#countsGrants}. */
+    boolean countsGrants() {
+        return countsGrants;
     }
 
     void whenOverdue(final Runnable action) {

@@ -8,8 +8,10 @@ import io.totemic.TotemicNode;
 import io.totemic.protocol.NodeSet;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
 import io.totemic.spi.Keeping;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
@@ -87,7 +89,8 @@ final class AwaitedOpeners<S, C, R> {
     }
 
     void look() {
-        node.groups()
+        NodeServices.of(node)
+                .groups(Set.of(Keeping.KEEPERS, Keeping.VOTERS))
                 .thenAccept(groups -> self.tell(new ReplicaSignal.DaemonsFound<>(
                         Keeping.nodesIn(Keeping.KEEPERS, groups), Keeping.nodesIn(Keeping.VOTERS, groups))));
     }

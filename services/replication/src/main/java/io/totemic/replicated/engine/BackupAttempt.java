@@ -13,9 +13,12 @@ import io.totemic.spi.StateTypes;
 import io.totemic.storage.FileInventory;
 import io.totemic.storage.RecordFiles;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -44,7 +47,7 @@ public final class BackupAttempt implements AutoCloseable {
     private final List<ReplicaRegistry.Inspection> open;
     private final Map<String, CompletableFuture<ReplicaCommand.Exported>> reads;
     private final Cut cut = new Cut();
-    private List<ReplicaCommand.Exported> kept = List.of();
+    private final Set<ReplicaCommand.Exported> kept = Collections.newSetFromMap(new IdentityHashMap<>());
 
     /** Begins to read. */
     public BackupAttempt(final NodeResources resources) {
@@ -136,7 +139,7 @@ public final class BackupAttempt implements AutoCloseable {
 
     /** The states of this outcome outlast the attempt, and their new owner closes them. */
     void keep(final Outcome outcome) {
-        kept = outcome.states;
+        kept.addAll(outcome.states);
     }
 
     @Override

@@ -57,7 +57,7 @@ final class KeeperLine {
             return;
         }
         final Keeping.Note note = resources.kept().get();
-        note.onContent(core.isNew(), isServing && size.whenFull().hasReserve() && size.entries() == 0);
+        note.onContent(isServing, core.isNew(), isServing && size.whenFull().hasReserve() && size.entries() == 0);
         if (isServing) {
             resources.account().onDurability(isStored);
         }

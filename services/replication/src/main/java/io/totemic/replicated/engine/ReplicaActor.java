@@ -584,6 +584,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         final Footprint size = share.update(local.state(), isServing, knowsLimit);
         if (ended.isEmpty()) {
             keeper.onStep(size, isServing);
+            watchdog.onContent(isServing && size.entries() == 0);
         }
     }
 

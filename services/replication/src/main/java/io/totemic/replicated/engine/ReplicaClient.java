@@ -180,7 +180,7 @@ public final class ReplicaClient<S, C, R> {
                 this,
                 type.machine(),
                 new Farewell(services.users(), context.getSystem().scheduler(), () -> soon(Task.LAST_TICKS)));
-        closing = new Closing(this, type.timeout(), () -> services.registry().onClosing(self.path()));
+        closing = new Closing(this, type.timeout(), () -> services.registry().onClosing(type.group(), self.path()));
         if (lacksName()) {
             requestName();
         }

@@ -68,7 +68,7 @@ public final class ReplicatedService<S, C, R> implements OpenState {
         final Optional<Keeping.Note> kept = services.registry().keeping().noteOf(type.group());
         actor = services.spawn(RepeatingActor.create(node, type, kept), "totemic-service", ReplicaDispatcher.PROPS);
         onClose = () -> {
-            services.registry().onClosing(actor.path());
+            services.registry().onClosing(type.group(), actor.path());
             unexpect.run();
         };
         calls.callBackOn(services.callbacks());

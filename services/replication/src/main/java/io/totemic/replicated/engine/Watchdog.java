@@ -15,6 +15,7 @@ import io.totemic.protocol.group.MemberEvent;
 import io.totemic.replicated.engine.core.Deadlines;
 import io.totemic.replicated.engine.core.ReplicaMessage;
 import io.totemic.replicated.engine.core.Vigil;
+import io.totemic.spi.StateTypes;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -50,12 +51,16 @@ final class Watchdog implements GapListener {
 
     private final Ward ward;
     private final Scheduler scheduler;
+    private final boolean mayRest;
     private final Effects<Vigil.Effect> effects = new Effects<>();
     private final CompletableFuture<ByteGroup> group = new CompletableFuture<>();
     private final AtomicLong steps = new AtomicLong();
     private final AtomicLong acknowledgedBytes = new AtomicLong();
     private volatile boolean isAnswered;
     private volatile boolean isClosed;
+    private volatile boolean isEmpty;
+    private volatile boolean isNudgeAnswered;
+    private volatile boolean isResting;
     private Vigil vigil;
     private GroupMember self;
     private long passedBytes;
@@ -63,6 +68,8 @@ final class Watchdog implements GapListener {
     Watchdog(final Ward ward, final Scheduler scheduler) {
         this.ward = ward;
         this.scheduler = scheduler;
+        // The default table stays watched, so that even an idle node finds out that its replicas are blocked.
+        mayRest = ward.absences.countsGrants() && !StateTypes.isDefault(ward.group);
     }
 
     /** The replica is a member of this group. Safe from any thread. */
@@ -77,6 +84,15 @@ final class Watchdog implements GapListener {
     /** Called by the replica for each message that it has handled. */
     void onStep() {
         steps.lazySet(steps.get() + 1);
+    }
+
+    /** Called by the replica with whether it serves a state without any entry. */
+    void onContent(final boolean isNowEmpty) {
+        final boolean wasEmpty = isEmpty;
+        isEmpty = isNowEmpty;
+        if (wasEmpty && !isNowEmpty && isResting) {
+            group.join().port().fence(fence -> onWaiting(Vigil::wake));
+        }
     }
 
     /** Called by the replica when it makes room in its window. */
@@ -136,7 +152,10 @@ final class Watchdog implements GapListener {
 
     private void onLook() {
         if (!isClosed) {
-            vigil.onLook(steps.get(), effects);
+            // Set first, so that a state which fills meanwhile is either seen here or wakes the vigil.
+            isResting = true;
+            vigil.onLook(steps.get(), mayRest && isNudgeAnswered && isEmpty, effects);
+            isResting = vigil.isResting();
             effects.drainTo(this::apply);
         }
     }
@@ -170,8 +189,14 @@ final class Watchdog implements GapListener {
                 ward.probe.accept(() -> isAnswered = true);
             }
             case TICK -> after(1, this::onTick);
-            case NUDGE -> ward.probe.accept(() -> {});
-            case LOOK -> after(Vigil.TICKS_PER_LOOK, this::onLook);
+            case NUDGE -> {
+                isNudgeAnswered = false;
+                ward.probe.accept(() -> isNudgeAnswered = true);
+            }
+            case LOOK -> {
+                isResting = false;
+                after(Vigil.TICKS_PER_LOOK, this::onLook);
+            }
             case SAY_STALLED -> {
                 REPLICA.warn(
                         "{}: {}. The other replicas need it, and wait",

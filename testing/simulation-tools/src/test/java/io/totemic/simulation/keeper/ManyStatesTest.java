@@ -7,17 +7,21 @@ package io.totemic.simulation.keeper;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.totemic.client.Coordinator;
 import io.totemic.client.TotemicClient;
 import io.totemic.lock.LeaderElection;
 import io.totemic.map.SharedMap;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.spi.NodeServices;
+import io.totemic.topic.TopicSettings;
 import java.time.Duration;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 
-/** The budget alone limits the number of states. */
+/** The budget alone limits the number of states, and one that is idle costs nothing. */
 @Tag("virtual")
 final class ManyStatesTest {
 
@@ -70,6 +74,73 @@ final class ManyStatesTest {
         cluster.await(reopened.get(1).destroy(), A_WHILE);
         cluster.runFor(SOON);
         cluster.await(tenant(cluster, 3, 63).put("k", 1L), A_WHILE);
+    }
+
+    @SimulatedTest(nodes = 1, seeds = 1)
+    void shouldRefuseAStateWhoseNameTheRingHasNoRoomFor(final SimulatedCluster cluster) {
+        final NodeServices node = NodeServices.of(cluster.start().awaitOneRing().totemic(1));
+        node.budget().limitTo(1L << 30);
+        node.resources().newStates().prepare();
+        cluster.runFor(SOON);
+
+        assertThatThrownBy(() -> IntStream.range(0, 4_000)
+                        .forEach(number -> node.registry().expect("x".repeat(124) + (1_000 + number))))
+                .hasMessageContainingAll("3348 open states", "shorter names");
+    }
+
+    /** The messages that all actors handle meanwhile, those of timers included. */
+    private static long workOf(final SimulatedCluster cluster, final Runnable step) {
+        final long before = cluster.handledMessages();
+        step.run();
+        return cluster.handledMessages() - before;
+    }
+
+    private static void openStates(final SimulatedCluster cluster, final int from, final int to) {
+        final Coordinator node = cluster.coordinator(1);
+        IntStream.range(from, to)
+                .boxed()
+                .flatMap(number -> Stream.<CompletionStage<?>>of(
+                        tenant(cluster, 1, number).put("k", 1L),
+                        node.topic("events " + number, Long.class).setRetention(TopicSettings.of(Long.class)),
+                        node.queue("jobs " + number, Long.class).counts()))
+                .toList()
+                .forEach(call -> cluster.await(call, A_WHILE));
+        cluster.runFor(A_WHILE);
+    }
+
+    private static void awaitReady(final SimulatedCluster cluster, final int... nodes) {
+        cluster.runUntil(
+                () -> IntStream.of(nodes)
+                        .allMatch(node -> cluster.coordinator(node).isReady()),
+                A_WHILE);
+    }
+
+    @SimulatedTest(seeds = 1)
+    void shouldDoNoWorkForIdleStates(final SimulatedCluster cluster) {
+        cluster.keepOn(3).start().awaitOneRing().coordinator(2);
+        final Runnable rest = () -> cluster.runFor(Duration.ofSeconds(35));
+        openStates(cluster, 0, 1);
+        final long ofFew = workOf(cluster, rest);
+
+        openStates(cluster, 1, 21);
+
+        assertThat(workOf(cluster, rest)).isLessThan(ofFew + 40);
+    }
+
+    @SimulatedTest(seeds = 1)
+    void shouldWorkInProportionToItsStatesWhenItStartsOrTheRingChanges(final SimulatedCluster cluster) {
+        cluster.start().awaitOneRing();
+        awaitReady(cluster, 1, 2, 3);
+        final Runnable change = () -> awaitReady(cluster.leave(3).awaitOneRing().runFor(SOON), 1, 2);
+        final Runnable restart = () -> awaitReady(cluster.kill(1, 2).start().awaitOneRing(), 1, 2, 3);
+        openStates(cluster, 0, 5);
+        final long changeOfFew = workOf(cluster, change);
+        final long restartOfFew = workOf(cluster, restart);
+
+        openStates(cluster, 5, 20);
+
+        assertThat(workOf(cluster, change)).isLessThan(4 * changeOfFew);
+        assertThat(workOf(cluster, restart)).isLessThan(4 * restartOfFew);
     }
 
     @SimulatedTest(seeds = 1)

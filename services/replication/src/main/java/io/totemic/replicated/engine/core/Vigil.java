@@ -16,9 +16,9 @@ import java.util.List;
  * If other members are waiting, or the replica's window is full, it sends the replica a probe. If that stays unanswered
  * for the time limit, the replica stands aside, and is spared the messages of the others until it is back.
  *
- * <p>No round waits for a replica that is given a lock or a job, so such a replica is also nudged twice in each limit.
- * Nor does a round wait for a replica whose writes a majority confirms. If clients use it, they are told to go
- * elsewhere.
+ * <p>No round waits for a replica that is given a lock or a job, so such a replica is also nudged twice in each limit,
+ * unless its state is empty and nothing happens in its group. Nor does a round wait for a replica whose writes a
+ * majority confirms. If clients use it, they are told to go elsewhere.
  *
  * <p>Only the replica's own node judges it, so a slow network or a pause of another node leaves nobody out. Time is
  * counted in ticks, so a pause of this whole node counts as one.
@@ -35,7 +35,7 @@ public final class Vigil {
         PROBE,
         /** Call {@link #onTick} after one tick. */
         TICK,
-        /** Send the replica a message that needs no answer, so that it makes a step. */
+        /** Send the replica a message, so that it makes a step. */
         NUDGE,
         /** Call {@link #onLook} after {@link #TICKS_PER_LOOK} ticks. */
         LOOK,
@@ -54,6 +54,8 @@ public final class Vigil {
     private boolean isSaidStalled;
     private boolean isLeaving;
     private boolean hasClients;
+    private boolean isResting;
+    private boolean hasEventSinceNudge;
     private int ticksSinceProbe;
     private int ticksSinceStep;
     private long steps;
@@ -71,6 +73,8 @@ public final class Vigil {
 
     /** Returns whether the replica is to receive this event. */
     public boolean onEvent(final MemberEvent event, final Effects<Effect> out) {
+        hasEventSinceNudge = true;
+        wake(out);
         if (event instanceof MemberEvent.ConfigurationChanged changed) {
             members = changed.members();
             onConfiguration(changed.configuration(), out);
@@ -142,15 +146,34 @@ public final class Vigil {
         out.add(Effect.LOOK);
     }
 
+    /** The replica may have been given something. */
+    public void wake(final Effects<Effect> out) {
+        if (isResting) {
+            isResting = false;
+            out.add(Effect.LOOK);
+        }
+    }
+
+    /** Whether it has stopped looking until {@link #wake} or the next event. */
+    public boolean isResting() {
+        return isResting;
+    }
+
     /**
      * It is time to see whether the replica has made a step since it was nudged.
      *
      * @param stepsNow how many messages it has handled
+     * @param isEmpty whether it has answered the last nudge, and its state has had nothing to give since then
      */
-    public void onLook(final long stepsNow, final Effects<Effect> out) {
+    public void onLook(final long stepsNow, final boolean isEmpty, final Effects<Effect> out) {
+        if (isEmpty && !hasEventSinceNudge) {
+            isResting = true;
+            return;
+        }
         out.add(Effect.LOOK);
         if (stepsNow != stepsAtLook) {
             stepsAtLook = stepsNow;
+            hasEventSinceNudge = false;
             out.add(Effect.NUDGE);
         } else if (attendance.hasRing() && !isOut() && hasSuccessor()) {
             RareBranch.REPLICA_BLOCKS_WHILE_NO_ROUND_WAITS.reach();

@@ -107,8 +107,8 @@ final class VigilTest {
 
     @Test
     void shouldStandAsideALimitAfterANudgeThatHasCausedNoStep() {
-        vigil.onLook(steps, out);
-        vigil.onLook(steps, out);
+        vigil.onLook(steps, false, out);
+        vigil.onLook(steps, false, out);
         tick(Deadlines.TICKS_PER_LIMIT - Vigil.TICKS_PER_LOOK - 1, 0, false);
         assertThat(verdicts()).isEmpty();
 
@@ -119,18 +119,32 @@ final class VigilTest {
 
     @Test
     void shouldOnlyNudgeAReplicaThatMakesSteps() {
-        vigil.onLook(1, out);
-        vigil.onLook(2, out);
+        vigil.onLook(1, false, out);
+        vigil.onLook(2, false, out);
 
         assertThat(out.asList()).containsExactly(Effect.LOOK, Effect.NUDGE, Effect.LOOK, Effect.NUDGE);
+    }
+
+    @Test
+    void shouldRestWhileTheStateIsEmptyAndLookAgainAfterTheNextEvent() {
+        vigil.onLook(steps++, true, out);
+        vigil.onLook(steps, true, out);
+        assertThat(out.asList()).containsExactly(Effect.LOOK, Effect.NUDGE);
+
+        configure();
+        vigil.onLook(steps, true, out);
+        vigil.onLook(steps, false, out);
+        tick(Deadlines.TICKS_PER_LIMIT - Vigil.TICKS_PER_LOOK, 0, false);
+
+        assertThat(verdicts()).containsExactly(Effect.STAND_ASIDE);
     }
 
     @Test
     void shouldNotProbeAReplicaFromWhichNobodyCouldTakeOver() {
         deliver(OTHER, new ReplicaMessage.Aside(1));
 
-        vigil.onLook(steps, out);
-        vigil.onLook(steps, out);
+        vigil.onLook(steps, false, out);
+        vigil.onLook(steps, false, out);
 
         assertThat(out.asList()).doesNotContain(Effect.PROBE);
     }
