@@ -57,6 +57,7 @@ public final class JavaDriver {
                     .tokenFile(Path.of(System.getenv("TOTEMIC_TOKEN_FILE")))
                     .caFile(Path.of(System.getenv("TOTEMIC_CA_FILE")))
                     .name(key)
+                    .prefix(System.getenv("PREFIX"))
                     .timeout(timeout)
                     .connect();
             final var acquired = client.acquire(key, LockTable.Mode.EXCLUSIVE, null);

@@ -20,7 +20,14 @@ from pathlib import Path
 from typing import Callable
 
 NODES = (1, 2, 3)
-ADDRESSES = {**{f"keeper-{node}.test": f"127.0.0.{node}" for node in NODES}, "balancer.test": "127.0.0.9"}
+# All that totemic setup accepts, although they are no strict host names, or a URL has a dot after them.
+ODD_NAMES = ("shop_keeper", "shop_keeper.test.", "keeper-1.test.", "keeper.1a")
+ADDRESSES = {
+    **{name.rstrip("."): "127.0.0.1" for name in ODD_NAMES},
+    **{f"keeper-{node}.test": f"127.0.0.{node}" for node in NODES},
+    "balancer.test": "127.0.0.9",
+}
+NUMERIC = ",".join(f"https://127.0.0.{node}:7627" for node in NODES)
 DIRECT = ",".join(f"https://keeper-{node}.test:7627" for node in NODES)
 BALANCED = "https://balancer.test:7627"
 
@@ -60,6 +67,41 @@ class NameServer:
                 self._socket.sendto(head + question + record, sender)
 
 
+class Way:
+    """Passes connections on to the first keeper until it ends."""
+
+    def __init__(self) -> None:
+        self._listener = socket.create_server(("127.0.0.1", 0))
+        self._lines: list[socket.socket] = []
+        self.url = f"https://127.0.0.1:{self._listener.getsockname()[1]}"
+        self.used = 0.0
+        threading.Thread(target=self._accept, daemon=True).start()
+
+    def _accept(self) -> None:
+        with contextlib.suppress(OSError):
+            while True:
+                ends = [self._listener.accept()[0], socket.create_connection(("127.0.0.1", 7627))]
+                self._lines += ends
+                for pair in (ends, ends[::-1]):
+                    threading.Thread(target=self._copy, args=pair, daemon=True).start()
+
+    def _copy(self, source: socket.socket, sink: socket.socket) -> None:
+        with contextlib.suppress(OSError):
+            while data := source.recv(65536):
+                self.used = time.monotonic()
+                sink.sendall(data)
+            sink.shutdown(socket.SHUT_WR)
+
+    def end(self) -> None:
+        self._listener.shutdown(socket.SHUT_RDWR)
+        self.break_connections()
+
+    def break_connections(self) -> None:
+        for line in self._lines:
+            with contextlib.suppress(OSError):
+                line.shutdown(socket.SHUT_RDWR)
+
+
 class Keepers:
     def __init__(self, root: Path, work: Path) -> None:
         self._root = root
@@ -91,6 +133,14 @@ class Keepers:
             self._processes[node] = subprocess.Popen(
                 [*command, f"--http=127.0.0.{node}:7626"], stdout=log, stderr=log, start_new_session=True
             )
+
+    def operate(self, *arguments: str) -> str:
+        """Runs a command for operators, which must succeed. For status, something may need attention."""
+        command = [f"{self._root}/totemic", *arguments, f"--folder={self._work}/keepers/operators"]
+        ended = subprocess.run(command, capture_output=True, text=True, timeout=120, check=False)
+        if ended.returncode > (arguments[0] == "status"):
+            raise FailedError(f"totemic {' '.join(arguments)}: {ended.stdout}{ended.stderr}")
+        return ended.stdout
 
     def _get(self, node: int, path: str) -> str:
         """Empty unless the keeper answers with success."""

@@ -4,6 +4,7 @@
 
 import logging
 import multiprocessing
+import os
 import sys
 import threading
 import time
@@ -28,7 +29,7 @@ def observe(number: int, lock: totemic.Lock) -> None:
 def serve(number: int) -> None:
     key = f"{name} {number}"
     try:
-        client = totemic.Client(servers, name=key, timeout=timeout)
+        client = totemic.Client(servers, name=key, timeout=timeout, prefix=os.environ["PREFIX"])
         threading.Thread(target=observe, args=(number, client.lock(key)), daemon=True).start()
         counts, entry = client.map("counts"), None
         while True:
