@@ -18,6 +18,11 @@ from totemic import Change
 
 
 class MistakeTest(KeeperTest):
+    def test_a_key_of_another_type_is_explained_in_terms_of_python(self) -> None:
+        entries = self.client.map(self.name)
+        entries.put(7, "tea")
+        self.assertRaisesRegex(totemic.NotDoneError, 'type String, .* Long, .*"7" is a String', entries.get, "7")
+
     def test_a_wrong_type_is_named_before_anything_is_sent(self) -> None:
         def refuses(name: str, call: Callable[..., object], *arguments: object, **named: object) -> None:
             self.assertRaisesRegex(TypeError, name + " must be", call, *arguments, **named)

@@ -70,10 +70,16 @@ def is_passing(answer: Json) -> bool:
     return answer["answer"] == "session-ended" or (answer["answer"] == "not-done" and answer["reason"] in PASSING)
 
 
+def _advice_on(answer: Json) -> str:
+    """What a refusal means in Python, since a node speaks of Java."""
+    if answer.get("code") == "NO_SUCH_STATE":
+        return ". To create it again, get a new object from the client"
+    if reason_of(answer).startswith("this key has the type"):
+        return '. In Python, "7" is a String, 7 is a Long, and totemic.Int32(7) is an Integer'
+    return ""
+
+
 def checked(answer: Json) -> Json:
     if answer["answer"] == "not-done":
-        remedy = (
-            ". To create it again, get a new object from the client" if answer.get("code") == "NO_SUCH_STATE" else ""
-        )
-        raise NotDoneError(reason_of(answer) + remedy, answer["reason"], answer.get("code"))
+        raise NotDoneError(reason_of(answer) + _advice_on(answer), answer["reason"], answer.get("code"))
     return answer
