@@ -21,6 +21,7 @@
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId><optional>true</optional></dependency>
     <!-- Only a ring encrypts frames, so totemic-totem-actors brings this, and a client does without it. -->
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -84,7 +84,7 @@
             <goals><goal>copy-dependencies</goal></goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <includeGroupIds>io.etcd,io.grpc,io.netty,io.vertx,io.perfmark,com.google,dev.failsafe,com.hazelcast,org.apache.curator,org.apache.zookeeper,io.dropwizard,org.xerial,commons-io</includeGroupIds>
+              <includeGroupIds>io.etcd,io.grpc,io.netty,io.vertx,io.perfmark,com.google,dev.failsafe,com.hazelcast,org.apache.curator,org.apache.zookeeper,io.dropwizard,org.xerial</includeGroupIds>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
             </configuration>
           </execution>

@@ -5,12 +5,11 @@
 package io.totemic.config;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.files.MarkedText;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 
@@ -40,8 +39,6 @@ public record ClusterConfig(
         @InternalApi List<ConfigNotice> notices) {
 
     /** Written by some Windows editors at the start of a text file. */
-    private static final String BYTE_ORDER_MARK = "\uFEFF";
-
     public ClusterConfig {
         Objects.requireNonNull(totem, "totem");
         Objects.requireNonNull(nodeList, "nodeList");
@@ -117,21 +114,10 @@ public record ClusterConfig(
                 notices);
     }
 
+    /** Corosync takes any bytes, so an old file may have comments and names in ISO 8859-1. */
     static String decode(final byte[] bytes) {
-        final String text = new String(bytes, charsetOf(bytes));
-        return text.startsWith(BYTE_ORDER_MARK) ? text.substring(BYTE_ORDER_MARK.length()) : text;
-    }
-
-    private static Charset charsetOf(final byte[] bytes) {
-        final int first = bytes.length < 2 ? 0 : ((bytes[0] & 0xFF) << 8) | (bytes[1] & 0xFF);
-        if (first == 0xFEFF || first == 0xFFFE) {
-            return StandardCharsets.UTF_16;
-        }
-        try {
-            StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
-            return StandardCharsets.UTF_8;
-        } catch (final CharacterCodingException notUtf8) {
-            return StandardCharsets.ISO_8859_1;
-        }
+        final boolean isUtf8 =
+                Arrays.equals(bytes, new String(bytes, StandardCharsets.UTF_8).getBytes(StandardCharsets.UTF_8));
+        return MarkedText.decode(bytes, isUtf8 ? StandardCharsets.UTF_8 : StandardCharsets.ISO_8859_1);
     }
 }

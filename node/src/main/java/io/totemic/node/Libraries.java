@@ -62,6 +62,7 @@ public final class Libraries {
     private static final List<Need> NEEDS = List.of(
             new Need("org.pcollections:pcollections", "org.pcollections.PMap"),
             new Need("org.bouncycastle:bcprov-jdk18on", "org.bouncycastle.crypto.Digest"),
+            new Need("commons-io:commons-io", "org.apache.commons.io.ByteOrderMark"),
             new Need("org.agrona:agrona", CLASSES.get("agrona")),
             new Need("io.aeron:aeron-client", CLASSES.get("aeron-client")),
             new Need("io.aeron:aeron-driver", CLASSES.get("aeron-driver")),

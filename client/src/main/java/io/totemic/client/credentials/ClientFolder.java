@@ -44,6 +44,9 @@ public record ClientFolder(Path path) {
                     path + " must be a readable folder for clients, as totemic setup writes it: " + unreadable,
                     unreadable);
         }
+        if (text.indexOf('\0') >= 0) {
+            throw new IllegalArgumentException(serversFile() + " cannot be used: " + SavedText.UNMARKED);
+        }
         final List<String> urls = new ArrayList<>();
         for (final String line : text.lines().toList()) {
             for (final String url : line.split("#", -1)[0].split(",", -1)) {

@@ -5,9 +5,9 @@
 package io.totemic.client.credentials;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.files.MarkedText;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +15,9 @@ import java.nio.file.Path;
 /** Small files of text, as editors and shells save them. */
 @InternalApi
 public final class SavedText {
+
+    /** Why a text has zeros. */
+    static final String UNMARKED = "the file has UTF-16 without a byte order mark at its start: save it as UTF-8";
 
     private static final int BYTES_MAX = 1024 * 1024;
 
@@ -36,18 +39,8 @@ public final class SavedText {
      * and a copy from a browser may have spaces that do not break.
      */
     public static String decode(final byte[] bytes) {
-        return new String(bytes, charsetOf(bytes)).replace("\uFEFF", "").replace('\u00A0', ' ');
-    }
-
-    private static Charset charsetOf(final byte[] bytes) {
-        if (bytes.length < 2) {
-            return StandardCharsets.UTF_8;
-        }
-        if ((bytes[0] == (byte) 0xFF && bytes[1] == (byte) 0xFE) || (bytes[0] > 0 && bytes[1] == 0)) {
-            return StandardCharsets.UTF_16LE;
-        }
-        return (bytes[0] == (byte) 0xFE && bytes[1] == (byte) 0xFF) || (bytes[0] == 0 && bytes[1] > 0)
-                ? StandardCharsets.UTF_16BE
-                : StandardCharsets.UTF_8;
+        return MarkedText.decode(bytes, StandardCharsets.UTF_8)
+                .replace("\uFEFF", "")
+                .replace('\u00A0', ' ');
     }
 }

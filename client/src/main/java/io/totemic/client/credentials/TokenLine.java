@@ -84,7 +84,7 @@ public record TokenLine(int number, String token, List<String> limits) {
             return Optional.of("limits must stand on the same line as their token");
         }
         if (token.indexOf('\0') >= 0) {
-            return Optional.of("the file mixes UTF-16 with another encoding, and must be saved as UTF-8");
+            return Optional.of(SavedText.UNMARKED);
         }
         return token.length() >= LENGTH_MIN
                         && token.length() <= LENGTH_MAX

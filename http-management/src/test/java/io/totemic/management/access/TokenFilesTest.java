@@ -7,6 +7,7 @@ package io.totemic.management.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.totemic.client.credentials.ClientFolder;
 import io.totemic.client.credentials.SavedText;
 import io.totemic.client.credentials.TokenLine;
 import io.totemic.gateway.Rights;
@@ -44,13 +45,26 @@ final class TokenFilesTest {
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void shouldReadTheSameTokensEverywhere(final String encoding) throws IOException {
-        for (final String start : List.of("", "\uFEFF")) {
+        for (final String start : encoding.equals("UTF-8") ? List.of("", "\uFEFF") : List.of("\uFEFF")) {
             final Path file = file(start + "# Z\u00fcrich\r\n\r\n " + NEW + "\u00A0# new\r\n\uFEFF" + OLD, encoding);
 
             assertThat(TokenFile.read(file)).containsExactly(NEW, OLD);
             assertThat(ClientTokens.read(file)).isEqualTo(ClientTokens.parse(NEW + "\n" + OLD));
             assertThat(TokenLine.firstIn(SavedText.decode(SavedText.read(file))))
                     .isEqualTo(NEW);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
+    void shouldSayThatUtf16NeedsItsMark(final String encoding) throws IOException {
+        final Path tokens = file("# new\r\n" + NEW, encoding);
+        Files.move(file("https://keeper:7627", encoding), folder.resolve("servers"));
+
+        assertThat(ClientTokens.read(tokens).mistakes()).first().asString().contains("UTF-16 without");
+        for (final ThrowingCallable reading :
+                List.<ThrowingCallable>of(() -> TokenFile.read(tokens), new ClientFolder(folder)::servers)) {
+            assertThatThrownBy(reading).hasMessageContaining("UTF-16 without a byte order mark");
         }
     }
 
