@@ -84,7 +84,7 @@ public final class FileExamination {
 
     private void weigh(final ConfigNotice notice) {
         if (notice.key().equals("quorum.provider") && notice.text().startsWith("is not set")) {
-            findings.obstacle(TOPIC, notice.toString(), "add quorum { provider: corosync_votequorum } on all hosts");
+            findings.obstacle(TOPIC, notice.toString(), "do so on all hosts, in section quorum");
             return;
         }
         MISSED.entrySet().stream()

@@ -5,6 +5,8 @@
 package io.totemic.ipc.linux;
 
 import com.sun.jna.StringArray;
+import java.io.File;
+import java.util.Objects;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,6 +20,9 @@ public final class ThisProcess {
 
     private static final long CLOSE_RANGE = 436;
     private static final long CLOSE_RANGE_CLOEXEC = 4;
+
+    /** FIOCLEX. */
+    private static final long CLOSE_ON_EXEC = 0x5451;
 
     private ThisProcess() {}
 
@@ -59,12 +64,17 @@ public final class ThisProcess {
     }
 
     /**
-     * Replaces this process by a new JVM with the same process id, which inherits the open descriptors. Returns only by
-     * an exception.
+     * Replaces this process by a new JVM with the same process id, which inherits the open descriptors but those of
+     * jars. Returns only by an exception.
      *
      * @throws IOException if the system refuses it
      */
     public static void replaceBy(final List<String> arguments) throws IOException {
+        for (final File descriptor : Objects.requireNonNullElse(new File("/proc/self/fd").listFiles(), new File[0])) {
+            if (descriptor.getCanonicalPath().endsWith(".jar")) {
+                LibC.ioctl(Integer.parseInt(descriptor.getName()), CLOSE_ON_EXEC, 0);
+            }
+        }
         LibC.execv(
                 System.getProperty("java.home") + "/bin/java",
                 new StringArray(arguments.toArray(String[]::new), "ISO-8859-1"));
