@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class FilledKeepersTest {
     private static final int LIMIT_MIB = 384;
     private static final String VALUE = "x".repeat(100_000);
-    private static final Duration DEADLINE = Duration.ofSeconds(180);
+    private static final Duration DEADLINE = Duration.ofMinutes(3);
 
     private final List<ControlGroup> groups = new ArrayList<>();
     private final List<Process> keepers = new ArrayList<>();
@@ -80,7 +80,8 @@ final class FilledKeepersTest {
         startKeepers();
 
         try (TotemicClient client = connect()) {
-            assertThat(client.map("entries", String.class, String.class).asMap()).containsKeys("again", "key20");
+            assertThat(client.map("entries", String.class, String.class).asMap())
+                    .containsKeys("again", "key20");
         }
         assertThat(keepers).allMatch(Process::isAlive);
     }
@@ -116,8 +117,13 @@ final class FilledKeepersTest {
     private void startKeepers() throws IOException {
         for (int host = 1; host <= 3; host++) {
             final ProcessBuilder command = Launcher.command(
-                    home, "", "node --folder keepers/hosts/127.0.0.%d --node-id %<d --http 127.0.0.1:0".formatted(host));
-            command.environment().put("STATE_DIRECTORY", home.resolve("state" + host).toString());
+                    home,
+                    "",
+                    "node --folder keepers/hosts/127.0.0.%d --node-id %<d --http 127.0.0.1:0".formatted(host));
+            command.environment()
+                    .put("STATE_DIRECTORY", home.resolve("state" + host).toString());
+            // A scheduling group of its own, as in a container.
+            command.command().addFirst("setsid");
             keepers.add(groups.get(host - 1)
                     .around(command.redirectOutput(home.resolve("log" + host).toFile()))
                     .start());

@@ -6,12 +6,12 @@ package io.totemic.ipc.linux;
 
 import com.sun.jna.StringArray;
 import java.io.File;
-import java.util.Objects;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 
 /** What the system knows about this process. */
 public final class ThisProcess {
