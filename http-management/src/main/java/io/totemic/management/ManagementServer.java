@@ -166,7 +166,8 @@ public final class ManagementServer {
         final AllRoutes routes = new AllRoutes(system, node, cluster, settings);
         final CompletionStage<Done> end = stopping;
         end.thenRun(routes::close);
-        // Pekko and Jackson take long for their first use.
+        // Netty, Pekko and Jackson take long for their first use.
+        SocketLoop.prepare();
         serverSettings();
         settings.access().clientTokenFile().ifPresent(any -> ClientRoutes.paths());
         final var handler = routes.routes().handler(system);

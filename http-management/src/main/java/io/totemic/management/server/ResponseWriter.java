@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.DateTime;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
@@ -28,14 +29,26 @@ import shaded.totemic.netty.handler.codec.http.DefaultFullHttpResponse;
 import shaded.totemic.netty.handler.codec.http.DefaultHttpContent;
 import shaded.totemic.netty.handler.codec.http.DefaultHttpResponse;
 import shaded.totemic.netty.handler.codec.http.EmptyHttpHeaders;
+import shaded.totemic.netty.handler.codec.http.HttpHeaderValues;
 import shaded.totemic.netty.handler.codec.http.HttpResponseStatus;
 import shaded.totemic.netty.handler.codec.http.HttpVersion;
 import shaded.totemic.netty.handler.codec.http.LastHttpContent;
+import shaded.totemic.netty.util.AsciiString;
 
 /** Gives Pekko's responses to Netty, in slices, so that a slow reader takes little memory. Part of the loop. */
 final class ResponseWriter {
     /** Linux would let a send buffer grow to megabytes, which hide a listener that does not read for half an hour. */
     private static final int SEND_BUFFER_OF_LISTENER_BYTES = 16 * 1024;
+
+    /** Netty copies these as they are. Its own names are in lower case, which simple scripts would not find. */
+    private static final AsciiString DATE = AsciiString.cached("Date");
+
+    private static final AsciiString CONTENT_TYPE = AsciiString.cached("Content-Type");
+    private static final AsciiString CONTENT_LENGTH = AsciiString.cached("Content-Length");
+
+    private record Second(long number, AsciiString text) {}
+
+    private static volatile Second lastSecond = new Second(0, AsciiString.EMPTY_STRING);
 
     /**
      * How a request wants its response.
@@ -102,7 +115,7 @@ final class ResponseWriter {
                 HttpVersion.HTTP_1_1,
                 HttpResponseStatus.valueOf(
                         response.status().intValue(), response.status().reason()));
-        final var headers = head.headers().add("Date", DateTime.now().toRfc1123DateTimeString());
+        final var headers = head.headers().add(DATE, now());
         for (final HttpHeader header : response.getHeaders()) {
             if (header.renderInResponses()
                     && header.isNot("connection")
@@ -111,12 +124,15 @@ final class ResponseWriter {
                 headers.add(header.name(), header.value());
             }
         }
-        if (!response.entity().getContentType().equals(ContentTypes.NO_CONTENT_TYPE)) {
-            headers.set("Content-Type", response.entity().getContentType().toString());
+        final ContentType type = response.entity().getContentType();
+        if (!type.equals(ContentTypes.NO_CONTENT_TYPE)) {
+            headers.set(
+                    CONTENT_TYPE,
+                    type.equals(ContentTypes.APPLICATION_JSON) ? HttpHeaderValues.APPLICATION_JSON : type.toString());
         }
         final OptionalLong length = response.entity().getContentLengthOption();
         if (length.isPresent() && response.status().allowsEntity()) {
-            headers.add("Content-Length", Long.toString(length.getAsLong()));
+            headers.add(CONTENT_LENGTH, Long.toString(length.getAsLong()));
         } else if (length.isEmpty() && form.wantsBody && !form.isOld) {
             headers.add("Transfer-Encoding", "chunked");
         }
@@ -124,6 +140,15 @@ final class ResponseWriter {
             headers.add("Connection", isLast ? "close" : "keep-alive");
         }
         return head;
+    }
+
+    private static AsciiString now() {
+        final long nowMs = System.currentTimeMillis();
+        if (lastSecond.number != nowMs / 1000) {
+            lastSecond = new Second(
+                    nowMs / 1000, new AsciiString(DateTime.create(nowMs).toRfc1123DateTimeString()));
+        }
+        return lastSecond.text;
     }
 
     private static ByteBuf bufferOf(final ByteString bytes) {

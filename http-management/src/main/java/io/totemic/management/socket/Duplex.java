@@ -300,7 +300,10 @@ public final class Duplex {
         }
         // It reads ahead once, so that an ordinary request does not change what the selector waits for.
         final boolean isBehind = reader.isBehind() || (tls != null && tls.isBehind());
-        channel.config().setAutoRead(!isInputOver && !(isOpen() && isBehind));
+        final boolean wantsInput = !isInputOver && !(isOpen() && isBehind);
+        if (wantsInput != channel.config().isAutoRead()) {
+            channel.config().setAutoRead(wantsInput);
+        }
         if (isInputOver && isOpen() && !knowsInputIsOver && (tls == null || !tls.isBusy())) {
             knowsInputIsOver = true;
             reader.onInputOver();

@@ -33,11 +33,13 @@ import shaded.totemic.netty.channel.ChannelHandlerContext;
 import shaded.totemic.netty.channel.ChannelInboundHandlerAdapter;
 import shaded.totemic.netty.channel.ChannelInitializer;
 import shaded.totemic.netty.channel.ChannelOption;
+import shaded.totemic.netty.channel.DefaultChannelId;
 import shaded.totemic.netty.channel.EventLoop;
 import shaded.totemic.netty.channel.SingleThreadIoEventLoop;
 import shaded.totemic.netty.channel.nio.NioIoHandler;
 import shaded.totemic.netty.channel.socket.nio.NioServerSocketChannel;
 import shaded.totemic.netty.channel.socket.nio.NioSocketChannel;
+import shaded.totemic.netty.handler.codec.http.HttpResponseEncoder;
 import shaded.totemic.netty.util.concurrent.FastThreadLocalThread;
 
 /**
@@ -66,6 +68,13 @@ public final class SocketLoop implements Executor {
     private final ByteBufAllocator buffers = new HeapBuffers();
     private final EventLoop loop =
             new SingleThreadIoEventLoop(null, (ThreadFactory) this::threadFor, NioIoHandler.newFactory());
+
+    /** Does the costly part of Netty's first use in advance. Opens nothing. */
+    public static void prepare() {
+        new HeapBuffers().heapBuffer().release();
+        final var _ = DefaultChannelId.newInstance();
+        final var _ = new HttpResponseEncoder();
+    }
 
     /** Starts the thread. */
     public SocketLoop() {
@@ -142,8 +151,12 @@ public final class SocketLoop implements Executor {
 
     /** A pool, because TLS asks for room for a whole record to send the shortest answer. It grows by 256 KiB. */
     private static final class HeapBuffers extends PooledByteBufAllocator {
+        private static final int PAGE_BYTES = 8 * 1024;
+        private static final int CHUNK_ORDER = 5;
+        private static final int KEPT_OF_A_SIZE = 4;
+
         private HeapBuffers() {
-            super(false, 1, 0, 8 * 1024, 5, 0, 0, false);
+            super(false, 1, 0, PAGE_BYTES, CHUNK_ORDER, KEPT_OF_A_SIZE, KEPT_OF_A_SIZE, false);
         }
 
         @Override
