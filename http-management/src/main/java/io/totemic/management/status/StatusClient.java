@@ -103,7 +103,12 @@ public final class StatusClient {
     }
 
     /** Returns a message if the arguments are wrong, an empty one if help is wanted, else null. */
-    private String parse(final List<String> arguments) {
+    private String parse(final List<String> given) {
+        final List<String> arguments = new ArrayList<>();
+        for (final String each : given) {
+            // All other commands take --node=HOST:PORT too.
+            arguments.addAll(each.startsWith("--") ? List.of(each.split("=", 2)) : List.of(each));
+        }
         for (int i = 0; i < arguments.size(); i++) {
             final String argument = arguments.get(i);
             switch (argument) {

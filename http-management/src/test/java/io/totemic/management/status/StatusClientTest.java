@@ -43,6 +43,18 @@ final class StatusClientTest {
     }
 
     @Test
+    void shouldTakeAValueAfterAnEqualsSign() {
+        final List<String> arguments = List.of("--node=127.0.0.1:1", "--config=" + directory.resolve("a=b"));
+
+        assertThat(StatusClient.run(
+                        arguments,
+                        new PrintStream(out, true, StandardCharsets.UTF_8),
+                        new PrintStream(errors, true, StandardCharsets.UTF_8)))
+                .isEqualTo(3);
+        assertThat(out.toString(StandardCharsets.UTF_8)).contains("no node answers at 127.0.0.1:1", "a=b");
+    }
+
+    @Test
     void shouldSayWhatTheNodeAnswersIfItIsNoStatus() throws Exception {
         assertThat(runWith("HTTP/1.1 503 Service Unavailable\r\n\r\nthe ring loop did not answer"))
                 .isEqualTo(3);
