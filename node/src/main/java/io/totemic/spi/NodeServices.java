@@ -136,6 +136,11 @@ public interface NodeServices extends TotemicNode.Services {
     /** How long a replica may keep others waiting: {@code totemic.silence} if that is set, else {@code consensus}. */
     Duration replicaDeadline();
 
+    /** The time between two ticks by which a replica is judged, if the deadline has so many. */
+    default Duration replicaTick(final int ticksPerDeadline) {
+        return registry().stretched(replicaDeadline()).dividedBy(ticksPerDeadline);
+    }
+
     /** Lets banned nodes return, because a replica cannot decide without them. */
     void readmit();
 

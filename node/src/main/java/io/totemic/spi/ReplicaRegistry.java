@@ -11,6 +11,7 @@ import io.totemic.spi.ReplicaCommand.Depart;
 import io.totemic.spi.ReplicaCommand.Export;
 import io.totemic.spi.ReplicaCommand.Exported;
 import io.totemic.spi.ReplicaCommand.ForceRecovery;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -112,6 +113,11 @@ public final class ReplicaRegistry {
         public void status(final boolean isServing, final String reason) {
             status = new Status(status.group(), isServing, reason);
             isStuck = false;
+            if (isServing) {
+                busy.remove(this);
+            } else if (!closed.isDone()) {
+                busy.add(this);
+            }
             if (!isServing || !reason.isEmpty()) {
                 doubtful.add(status.group());
             }
@@ -120,6 +126,7 @@ public final class ReplicaRegistry {
         /** The replica does not serve, and waiting will not change that. */
         public void stuck(final String reason) {
             isStuck = true;
+            busy.remove(this);
             status = new Status(status.group(), false, reason);
             doubtful.add(status.group());
         }
@@ -224,9 +231,13 @@ public final class ReplicaRegistry {
             removeFrom(registrations, status.group(), this);
             forgetIfGone(status.group());
             closed.complete(Done.getInstance());
+            busy.remove(this);
             exports.forEach(ReplicaRegistry::failAsClosed);
         }
     }
+
+    /** So many replicas get through a round together within one time limit, with time to spare. */
+    private static final int REPLICAS_PER_LIMIT = 200;
 
     /** By group, the oldest first. The lists do not change. */
     private final Map<String, List<Registration>> registrations = new ConcurrentSkipListMap<>();
@@ -236,6 +247,9 @@ public final class ReplicaRegistry {
 
     /** Has all groups that do not serve, so that nobody must look at the others. A group is added after its change. */
     private final Set<String> doubtful = new ConcurrentSkipListSet<>();
+
+    /** The replicas that are starting, or are in a round. */
+    private final Set<Registration> busy = ConcurrentHashMap.newKeySet();
 
     private final Map<String, Status> failures = new ConcurrentHashMap<>();
     private final AtomicLong numbers = new AtomicLong();
@@ -281,6 +295,14 @@ public final class ReplicaRegistry {
         }
         delays.getOrDefault(group, List.of()).forEach(delay -> all.replaceAll(delay::applyTo));
         return all;
+    }
+
+    /**
+     * The time limit for one replica, given that of the node. Replicas share threads and a disk, so each is late when
+     * thousands start or have a round at once, although none is sick.
+     */
+    public Duration stretched(final Duration limit) {
+        return limit.multipliedBy(1 + busy.size() / REPLICAS_PER_LIMIT);
     }
 
     /** The groups that do not serve, or only count as serving. */
@@ -524,6 +546,7 @@ public final class ReplicaRegistry {
     public Registration register(final String group, final ActorRef<ReplicaCommand> replica) {
         final Registration registration = new Registration(numbers.incrementAndGet(), group, replica);
         addTo(registrations, group, registration);
+        busy.add(registration);
         doubtful.add(group);
         failures.remove(group);
         return registration;

@@ -68,7 +68,7 @@ final class Ticks<S, C, R> {
     void keepRunning() {
         if (!isRunning && (core.isWaiting() || isWorkOpen() || !troubles.equals(ReplicaMessage.Troubles.NONE))) {
             isRunning = true;
-            timers.startSingleTimer(new TickDue<>(), services.replicaDeadline().dividedBy(Deadlines.TICKS_PER_LIMIT));
+            timers.startSingleTimer(new TickDue<>(), services.replicaTick(Deadlines.TICKS_PER_LIMIT));
         }
     }
 

@@ -177,7 +177,7 @@ final class Watchdog implements GapListener {
     @SuppressWarnings("FutureReturnValueIgnored") // the group is never completed with a failure
     private void after(final int ticks, final Runnable action) {
         scheduler.scheduleOnce(
-                ward.resources.services().replicaDeadline().multipliedBy(ticks).dividedBy(Deadlines.TICKS_PER_LIMIT),
+                ward.resources.services().replicaTick(Deadlines.TICKS_PER_LIMIT).multipliedBy(ticks),
                 () -> group.thenAccept(joined -> joined.port().fence(fence -> action.run())),
                 ExecutionContext.parasitic$.MODULE$);
     }

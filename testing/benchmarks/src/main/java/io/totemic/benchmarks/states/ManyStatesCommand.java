@@ -5,6 +5,7 @@
 package io.totemic.benchmarks.states;
 
 import io.totemic.benchmarks.harness.Table;
+import io.totemic.protocol.Symptom;
 import io.totemic.systemtests.harness.Cluster;
 import io.totemic.systemtests.harness.Commands;
 import io.totemic.systemtests.harness.NodeProcess;
@@ -13,6 +14,7 @@ import io.totemic.systemtests.harness.RingOptions;
 import io.totemic.systemtests.harness.Scenario;
 import io.totemic.systemtests.harness.ScenarioFailure;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -125,6 +127,22 @@ public final class ManyStatesCommand extends Scenario {
         for (final int node : cluster.running()) {
             cluster.kill(node);
         }
+        final List<String> verdicts = verdictsIn(cluster.directory());
+        report().claim(verdicts.isEmpty(), "no node was called sick: %s", verdicts);
+    }
+
+    /** The first few. A daemon logs to standard error, and an application to standard output. */
+    private static List<String> verdictsIn(final Path directory) throws IOException {
+        final List<String> lines = new ArrayList<>();
+        try (DirectoryStream<Path> logs = Files.newDirectoryStream(directory, "node-*.{log,out}")) {
+            for (final Path log : logs) {
+                lines.addAll(Files.readAllLines(log));
+            }
+        }
+        return lines.stream()
+                .filter(line -> Stream.of(Symptom.values()).anyMatch(symptom -> line.contains(symptom.description())))
+                .limit(3)
+                .toList();
     }
 
     private void time(final String name, final Cluster cluster, final Step step) throws InterruptedException {

@@ -14,6 +14,7 @@ import io.totemic.map.SharedMap;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.spi.NodeServices;
+import io.totemic.spi.ReplicaRegistry;
 import io.totemic.topic.TopicSettings;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
@@ -86,6 +87,23 @@ final class ManyStatesTest {
         assertThatThrownBy(() -> IntStream.range(0, 4_000)
                         .forEach(number -> node.registry().expect("x".repeat(124) + (1_000 + number))))
                 .hasMessageContainingAll("3348 open states", "shorter names");
+    }
+
+    @SimulatedTest(nodes = 1, seeds = 1)
+    void shouldGiveReplicasMoreTimeOnlyWhileHundredsDoNotServe(final SimulatedCluster cluster) {
+        final NodeServices node = NodeServices.of(cluster.start().awaitOneRing().totemic(1));
+        final var replicas = IntStream.range(0, 400)
+                .mapToObj(number -> node.registry().register("state " + number, null))
+                .toList();
+        assertThat(node.replicaTick(1)).isEqualTo(node.replicaDeadline().multipliedBy(3));
+        assertThat(node.registry().unservedGroups()).hasSize(400);
+
+        replicas.forEach(replica -> replica.status(true, ""));
+        replicas.getFirst().stuck("it is lost");
+
+        assertThat(node.replicaTick(1)).isEqualTo(node.replicaDeadline());
+        assertThat(node.registry().unservedGroups()).containsExactly("state 0");
+        replicas.forEach(ReplicaRegistry.Registration::close);
     }
 
     /** The messages that all actors handle meanwhile, those of timers included. */
