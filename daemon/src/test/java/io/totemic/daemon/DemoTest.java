@@ -57,7 +57,7 @@ final class DemoTest {
                 .redirectOutput(output.toFile())
                 .start();
         try {
-            final String story = awaitLastLine(demo, output);
+            final String story = awaitText(demo, output, LAST_LINE);
             final List<String> addresses =
                     ADDRESS.matcher(story).results().map(MatchResult::group).toList();
             final List<ProcessHandle> nodes = demo.children().toList();
@@ -68,6 +68,15 @@ final class DemoTest {
                 assertThat(get(page)).contains("<title>Totemic</title>");
             }
             assertThat(get(addresses.get(NODES))).contains("127.0.0.1", "127.0.0.2", "127.0.0.3");
+
+            ProcessHandle.of(Long.parseLong(find("(?<=node 2  process )\\d+", story)))
+                    .orElseThrow()
+                    .destroyForcibly();
+            assertThat(awaitText(demo, output, "node 2 has ended")).contains("node 2 has ended; Enter starts it again");
+            demo.getOutputStream().write('\n');
+            demo.getOutputStream().flush();
+            assertThat(awaitText(demo, output, "as process")).contains("node 2 is started again");
+            Waits.awaitUntil(() -> answers(addresses.get(1)));
 
             demo.destroy();
 
@@ -97,7 +106,7 @@ final class DemoTest {
                 .redirectOutput(output.toFile())
                 .start();
         try {
-            final String story = awaitLastLine(demo, output);
+            final String story = awaitText(demo, output, LAST_LINE);
             assertThat(story).contains("all checks passed", LAST_LINE);
             final String node = find("--node \\S+ --token-file \\S+", story);
             try (TotemicClient client = TotemicClient.builder("http://127.0.0.1:" + port)
@@ -145,16 +154,27 @@ final class DemoTest {
         return text.toString();
     }
 
-    private static String awaitLastLine(final Process demo, final Path output)
+    private static String awaitText(final Process demo, final Path output, final String text)
             throws IOException, InterruptedException {
         final long endNs = System.nanoTime() + LIMIT.toNanos();
         boolean hasEnded = false;
         while (!hasEnded
                 && System.nanoTime() - endNs < 0
-                && !Files.readString(output).contains(LAST_LINE)) {
+                && !Files.readString(output).contains(text)) {
             hasEnded = demo.waitFor(100, TimeUnit.MILLISECONDS);
         }
         return Files.readString(output);
+    }
+
+    private static boolean answers(final String page) {
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            final HttpRequest request = HttpRequest.newBuilder(URI.create(page + "ready"))
+                    .timeout(LIMIT)
+                    .build();
+            return http.sendAsync(request, HttpResponse.BodyHandlers.discarding())
+                    .handle((answer, failure) -> failure == null && answer.statusCode() == 200)
+                    .join();
+        }
     }
 
     private static String get(final String address) throws IOException, InterruptedException {

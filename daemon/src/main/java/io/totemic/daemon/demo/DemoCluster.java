@@ -6,6 +6,7 @@ package io.totemic.daemon.demo;
 
 import io.totemic.daemon.keys.KeyFile;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -125,26 +126,30 @@ final class DemoCluster implements AutoCloseable {
         }
     }
 
-    /** Waits forever. Throws {@link DemoFailure} if a child ends, or when the demonstration is stopped. */
-    synchronized void watch() throws InterruptedException {
-        while (true) {
-            requireAlive();
-            wait(POLL_MS);
-        }
-    }
-
-    /** Like {@link #watch}, but the user may kill nodes as long as one remains. */
-    synchronized void watchSurvivors() throws InterruptedException {
-        while (true) {
+    /**
+     * Lets the user kill nodes, and starts them again after a line of {@code keyboard}. Ends only with a
+     * {@link DemoFailure}, when the demonstration is stopped.
+     */
+    synchronized void watch(final InputStream keyboard) throws IOException, InterruptedException {
+        while (!isClosing) {
             for (final DemoChild child : children()) {
-                if (!child.isAlive() && children.size() > 1) {
+                if (!child.isAlive()) {
                     children.remove(child.node());
-                    narrator.say("%s has ended", child.name());
+                    narrator.say("%s has ended; Enter starts it again", child.name());
                 }
             }
-            requireAlive();
+            // A read without input would stop a demonstration that runs in the background of a shell.
+            if (keyboard.available() > 0 && keyboard.read() == '\n') {
+                for (final int node : plan.nodes()) {
+                    if (!children.containsKey(node)) {
+                        final DemoChild again = start(node);
+                        narrator.say("%s is started again, as process %d", again.name(), again.pid());
+                    }
+                }
+            }
             wait(POLL_MS);
         }
+        requireAlive();
     }
 
     private void requireAlive() {

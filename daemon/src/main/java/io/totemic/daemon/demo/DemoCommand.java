@@ -130,14 +130,15 @@ public final class DemoCommand implements Callable<Integer> {
     }
 
     private static void stayUp(final DemoPlan plan, final DemoCluster cluster, final Narrator narrator)
-            throws InterruptedException {
-        narrator.say("the ring stays up, and each node shows it on a page:");
+            throws IOException, InterruptedException {
+        narrator.say("the ring stays up, and each node shows it on a page; you may kill any of them:");
         for (final DemoChild child : cluster.children()) {
             narrator.detail(
-                    "%s  http://%s/", child.name(), plan.http(child.node()).address());
+                    "%s  process %d  http://%s/",
+                    child.name(), child.pid(), plan.http(child.node()).address());
         }
         narrator.detail("as JSON: curl http://%s/cluster/members", plan.http(1).address());
         narrator.detail("Ctrl-C ends all nodes");
-        cluster.watch();
+        cluster.watch(System.in);
     }
 }

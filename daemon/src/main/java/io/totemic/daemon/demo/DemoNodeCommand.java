@@ -16,6 +16,7 @@ import io.totemic.management.ManagementSettings;
 import io.totemic.management.access.AccessSettings;
 import io.totemic.node.Instrumentation;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.SendResult;
 import java.io.BufferedReader;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
@@ -45,6 +47,8 @@ import picocli.CommandLine.Option;
 public final class DemoNodeCommand implements Callable<Integer> {
 
     private static final String GROUP = "demo";
+    private static final Duration ASKED_AGAIN_AFTER = Duration.ofMillis(20);
+
     /** The parent enforces shorter limits. This one ends a child whose parent was killed. */
     private static final long ORPHAN_LIMIT_S = 600;
 
@@ -113,13 +117,7 @@ public final class DemoNodeCommand implements Callable<Integer> {
                         Props.empty());
         final ByteGroup group =
                 node.totemic().joinBytes(GROUP, events).toCompletableFuture().get(ORPHAN_LIMIT_S, TimeUnit.SECONDS);
-        node.totemic()
-                .view()
-                .thenAccept(view -> listener.tell(new DemoListener.Found(DemoListener.ring(
-                        view.membership().installedRingId(),
-                        view.membership().members(),
-                        view.verdict(),
-                        view.membership().members()))));
+        reportRing(node, listener);
         tell(DemoLine.of(DemoLine.JOINED));
         final BufferedReader commands = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.US_ASCII));
         for (String line = commands.readLine(); line != null; line = commands.readLine()) {
@@ -130,6 +128,26 @@ public final class DemoNodeCommand implements Callable<Integer> {
                 listener.tell(new DemoListener.Report(command.number(0), command.nodes(1)));
             }
         }
+    }
+
+    /** The member hears only of later rings, so the decision about quorum in its first one must be waited for. */
+    private static void reportRing(final RunningNode node, final ActorRef<DemoListener.Command> listener) {
+        node.totemic().view().thenAccept(view -> {
+            if (view.verdict().state() == QuorumVerdict.State.PENDING) {
+                node.system()
+                        .scheduler()
+                        .scheduleOnce(
+                                ASKED_AGAIN_AFTER,
+                                () -> reportRing(node, listener),
+                                node.system().executionContext());
+            } else {
+                listener.tell(new DemoListener.Found(DemoListener.ring(
+                        view.membership().installedRingId(),
+                        view.membership().members(),
+                        view.verdict(),
+                        view.membership().members())));
+            }
+        });
     }
 
     /** Keeps several messages in flight, so that the node can pack them. Refused messages are sent again. */

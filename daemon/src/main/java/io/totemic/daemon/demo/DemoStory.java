@@ -202,6 +202,7 @@ final class DemoStory {
                 && reported != null
                 && reported.nodes().equals(nodes)
                 && reported.votes() == nodes.size()
+                && !reported.quorum().equals("PENDING")
                 && reported.ringId().equals(first.ringId())
                 && child.group().equals(nodes);
     }

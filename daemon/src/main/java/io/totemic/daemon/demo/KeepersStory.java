@@ -91,7 +91,7 @@ final class KeepersStory {
         return client.map("greetings", String.class, String.class).asMap();
     }
 
-    void stayUp() throws InterruptedException {
+    void stayUp() throws IOException, InterruptedException {
         narrator.say("the keepers stay up, and you may kill any one of them:");
         for (final DemoChild child : cluster.children()) {
             narrator.detail("%s  process %d  %s/", child.name(), child.pid(), servers.get(child.node() - 1));
@@ -109,6 +109,6 @@ final class KeepersStory {
                 "./totemic data entries greetings --node %s --token-file %s",
                 plan.http(1).address(), operatorToken);
         narrator.detail("Ctrl-C ends all nodes, and deletes their data");
-        cluster.watchSurvivors();
+        cluster.watch(System.in);
     }
 }
