@@ -6,6 +6,7 @@ package io.totemic.async;
 
 import io.totemic.annotation.InternalApi;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -24,11 +25,14 @@ import java.util.function.Supplier;
  */
 @InternalApi
 public sealed class Reply<T> extends CompletableFuture<T> permits Grant {
+
     private final AtomicInteger dependants = new AtomicInteger();
     private final AtomicReference<Runnable> onAbandoned = new AtomicReference<>();
     private volatile boolean isDependant;
     private volatile boolean isAbandoned;
     private volatile Runnable onRead = () -> {};
+
+    private volatile BiConsumer<? super T, Throwable> onOver = (value, failure) -> {};
 
     /** Those of the caller, in which the callbacks run too. */
     private final List<Stay> stays;
@@ -55,10 +59,29 @@ public sealed class Reply<T> extends CompletableFuture<T> permits Grant {
         }
     }
 
+    /**
+     * Sets who hears how the request has ended, before any callback of the caller runs. It may hear that twice, and
+     * hears a {@link CancellationException} if the caller has given up. Not for a dependent stage.
+     */
+    public void onOver(final BiConsumer<? super T, Throwable> observer) {
+        onOver = observer;
+        if (isAbandoned) {
+            observer.accept(null, new CancellationException());
+        } else if (isCompletedExceptionally()) {
+            observer.accept(null, isCancelled() ? new CancellationException() : exceptionNow());
+        } else if (isDone()) {
+            observer.accept(resultNow(), null);
+        }
+    }
+
     /** Completes with the answer; false if the caller has given up. */
     public boolean deliver(final T value) {
         onAbandoned.set(null);
-        return ThreadStays.within(stays, () -> super.complete(value));
+        onOver.accept(value, null);
+        final boolean isWanted = ThreadStays.within(stays, () -> super.complete(value));
+        // The observer may have been set meanwhile.
+        onOver.accept(value, null);
+        return isWanted;
     }
 
     /** Completes with a failure. */
@@ -66,7 +89,9 @@ public sealed class Reply<T> extends CompletableFuture<T> permits Grant {
         onAbandoned.set(null);
         // Handlers see the same exception whether they depend on this stage or on a later one.
         final Throwable wrapped = failure instanceof CompletionException ? failure : new CompletionException(failure);
+        onOver.accept(null, wrapped);
         final var _ = ThreadStays.within(stays, () -> super.completeExceptionally(wrapped));
+        onOver.accept(null, wrapped);
     }
 
     @Override
@@ -87,6 +112,7 @@ public sealed class Reply<T> extends CompletableFuture<T> permits Grant {
     private boolean abandonIf(final boolean hasCompleted) {
         if (hasCompleted) {
             isAbandoned = true;
+            onOver.accept(null, new CancellationException());
             final Runnable action = onAbandoned.getAndSet(null);
             if (action != null) {
                 action.run();

@@ -66,6 +66,9 @@ final class Cursor<T> implements Flow.Subscription {
     /** The read that finds out when "now" is, which a client repeats until it is cancelled; otherwise null. */
     private volatile CompletableFuture<Page> starting;
 
+    /** What the subscriber is done with. An event counts once it asks for the next. Null before the first page. */
+    private volatile Place passed;
+
     /** The end of the last page; null before the first. */
     private Place position;
 
@@ -115,6 +118,10 @@ final class Cursor<T> implements Flow.Subscription {
             failure = noRoom;
         }
         store.callbacks().execute(this::takeTurn);
+    }
+
+    Optional<Place> passed() {
+        return Optional.ofNullable(passed);
     }
 
     void wake() {
@@ -188,7 +195,12 @@ final class Cursor<T> implements Flow.Subscription {
         while (isOpen() && hasUnsent() && demand.get() > 0) {
             demand.decrementAndGet();
             hasHadDemand = true;
-            to.onNext(takeUnsent());
+            final TopicEvent<T> next = takeUnsent();
+            passed = beforeLast;
+            to.onNext(next);
+        }
+        if (demand.get() > 0 && !hasUnsent()) {
+            passed = position;
         }
         if (!unsent.isEmpty()) {
             setAside();
@@ -296,6 +308,7 @@ final class Cursor<T> implements Flow.Subscription {
 
     private void onPage(final Page page) {
         if (position == null) {
+            passed = page.after();
             onStarted.accept(page.after());
         }
         position = page.next();

@@ -42,6 +42,8 @@ final class Cursors {
     /** Null while there is no subscriber. */
     private Subscription following;
 
+    private Subscription showing;
+
     Cursors(final TopicStore store) {
         this.store = store;
         waking = new Refresh(store.callbacks(), () -> current().forEach(Cursor::wake));
@@ -54,6 +56,8 @@ final class Cursors {
     synchronized void add(final Cursor<?> cursor) {
         if (all.isEmpty()) {
             following = store.follow(waking::request);
+            showing = store.showSubscribers(() ->
+                    current().stream().flatMap(each -> each.passed().stream()).toList());
         }
         all.add(cursor);
     }
@@ -81,6 +85,7 @@ final class Cursors {
         if (all.remove(cursor) && all.isEmpty()) {
             following.close();
             following = null;
+            showing.close();
         }
     }
 }

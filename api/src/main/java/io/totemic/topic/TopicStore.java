@@ -18,10 +18,12 @@ import io.totemic.topic.data.Page;
 import io.totemic.topic.data.Retention;
 import io.totemic.topic.data.StoredEvent;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /** A topic as bytes: the replica of a node, or the calls of a client. Safe from any thread. */
 @InternalApi
@@ -50,6 +52,11 @@ public interface TopicStore {
 
     /** Runs {@code onChanged} when a read may give more, or the topic has ended. It must only pass that on. */
     Subscription follow(Runnable onChanged);
+
+    /** Lets operators see up to where each of some subscribers has got. {@code places} is called by any thread. */
+    default Subscription showSubscribers(final Supplier<List<Place>> places) {
+        return () -> {};
+    }
 
     /** The threads for code of the application. */
     Executor callbacks();

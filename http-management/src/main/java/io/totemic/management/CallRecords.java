@@ -4,6 +4,7 @@
  */
 package io.totemic.management;
 
+import io.totemic.calls.Outcome;
 import io.totemic.clientprotocol.Answer;
 import io.totemic.clientprotocol.Call;
 import io.totemic.clientprotocol.LimitCall;
@@ -13,7 +14,6 @@ import io.totemic.clientprotocol.Refusal;
 import io.totemic.gateway.Gateway;
 import io.totemic.gateway.Rights;
 import io.totemic.journal.ServiceMeter;
-import io.totemic.journal.ServiceMeter.Outcome;
 import io.totemic.log.LogLimit;
 import io.totemic.log.NodeLoggers;
 import io.totemic.map.Reason;
@@ -145,13 +145,10 @@ final class CallRecords {
 
     static Outcome outcomeOf(final Answer answer) {
         if (answer instanceof Answer.NotDone notDone) {
-            return switch (notDone.reason()) {
-                case UNKNOWN -> Outcome.UNKNOWN;
-                case NOT_QUORATE, NOT_READY, FORGOTTEN -> Outcome.UNAVAILABLE;
-                case FULL -> Outcome.FULL;
-                case REFUSED ->
-                    Refusal.NOT_ALLOWED.name().equals(notDone.code()) ? Outcome.NOT_ALLOWED : Outcome.REFUSED;
-            };
+            return notDone.reason() == Reason.REFUSED
+                            && Refusal.NOT_ALLOWED.name().equals(notDone.code())
+                    ? Outcome.NOT_ALLOWED
+                    : Outcome.of(notDone.reason());
         }
         if (answer instanceof Answer.SessionEnded) {
             return Outcome.SESSION_ENDED;

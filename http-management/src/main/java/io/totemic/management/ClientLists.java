@@ -22,17 +22,23 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** The sessions of clients that one node knows at one moment: its own, and the guests of its states. */
 final class ClientLists {
 
     /** Below the 20 s after which Pekko gives up a request. */
     private static final Duration REVOKED_WITHIN = Duration.ofSeconds(15);
+
+    static final Selection.Traits<ClientUse> TRAITS = new Selection.Traits<>(
+            ClientUse::id,
+            client -> Objects.toString(client.name(), ""),
+            ClientUse::holds,
+            client -> !client.standing().equals(ClientUse.ATTACHED));
 
     /** What is found of one session. */
     private static final class Found {
@@ -88,15 +94,9 @@ final class ClientLists {
     }
 
     List<ClientUse> all() {
-        return from("").toList();
-    }
-
-    Paging.PageView<ClientUse> page(final Paging paging) {
-        return paging.page(this::from, ClientUse::id, client -> client);
-    }
-
-    private Stream<ClientUse> from(final String id) {
-        return byId.tailMap(id).entrySet().stream().map(each -> describe(each.getKey(), each.getValue()));
+        return byId.entrySet().stream()
+                .map(each -> describe(each.getKey(), each.getValue()))
+                .toList();
     }
 
     private ClientUse describe(final String id, final Found client) {

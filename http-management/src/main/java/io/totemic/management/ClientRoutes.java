@@ -351,7 +351,7 @@ final class ClientRoutes implements CallHandler, AutoCloseable {
             case REFUSED -> StatusCodes.UNPROCESSABLE_CONTENT;
             case FULL -> StatusCodes.INSUFFICIENT_STORAGE;
             case UNAVAILABLE -> StatusCodes.SERVICE_UNAVAILABLE;
-            case UNKNOWN -> StatusCodes.GATEWAY_TIMEOUT;
+            case UNKNOWN, ABANDONED -> StatusCodes.GATEWAY_TIMEOUT;
         };
     }
 

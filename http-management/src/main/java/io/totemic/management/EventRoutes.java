@@ -7,14 +7,11 @@ package io.totemic.management;
 import io.totemic.journal.NodeJournal;
 import io.totemic.management.live.EventStreams;
 import io.totemic.management.live.JournalEvents;
-import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.MediaRange;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
-import org.apache.pekko.http.javadsl.model.headers.Accept;
 import org.apache.pekko.http.javadsl.server.AllDirectives;
 import org.apache.pekko.http.javadsl.server.PathMatchers;
 import org.apache.pekko.http.javadsl.server.Route;
@@ -42,7 +39,7 @@ final class EventRoutes extends AllDirectives {
                 () -> get(() -> parameterOptional(
                         "after",
                         after -> extractRequest(request -> complete(
-                                prefersStream(request)
+                                Accepted.by(request).prefers("text/event-stream", "application/json")
                                         ? stream(
                                                 lastIdOf(request)
                                                         .or(() -> after)
@@ -54,25 +51,6 @@ final class EventRoutes extends AllDirectives {
     /** A browser that connects again repeats its URL, so this header says more than {@code after} does. */
     private static Optional<String> lastIdOf(final HttpRequest request) {
         return request.getHeader("Last-Event-ID").map(HttpHeader::value).filter(id -> !id.isEmpty());
-    }
-
-    private static boolean prefersStream(final HttpRequest request) {
-        final float stream = qualityOf(request, "text/event-stream");
-        return stream > 0 && stream >= qualityOf(request, "application/json");
-    }
-
-    /** 0 unless the request names this very type. */
-    private static float qualityOf(final HttpRequest request, final String type) {
-        float quality = 0;
-        for (final HttpHeader header : request.getHeaders()) {
-            for (final MediaRange range :
-                    header instanceof Accept accept ? accept.getMediaRanges() : List.<MediaRange>of()) {
-                if (range.toString().split(";", 2)[0].equalsIgnoreCase(type)) {
-                    quality = Math.max(quality, range.qValue());
-                }
-            }
-        }
-        return quality;
     }
 
     private HttpResponse answer(final String after, final Viewer viewer) {

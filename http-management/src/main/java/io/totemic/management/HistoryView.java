@@ -15,9 +15,10 @@ import java.util.List;
  *
  * @param sinceMs when the node started, in ms since 1970
  * @param configurations oldest first
+ * @param quorumChanges oldest first
  */
-@JsonPropertyOrder({"sinceMs", "configurations"})
-public record HistoryView(long sinceMs, List<Configuration> configurations) {
+@JsonPropertyOrder({"sinceMs", "configurations", "quorumChanges"})
+public record HistoryView(long sinceMs, List<Configuration> configurations, List<QuorumChange> quorumChanges) {
 
     /**
      * A configuration.
@@ -31,8 +32,18 @@ public record HistoryView(long sinceMs, List<Configuration> configurations) {
     public record Configuration(
             long atMs, String ringId, List<Long> members, List<Long> joined, List<Long> left, String cause) {}
 
+    /**
+     * The node has gained or lost quorum.
+     *
+     * @param ringId of the configuration in which it has decided that; null if that is no longer known
+     * @param reason one sentence
+     */
+    @JsonPropertyOrder({"atMs", "ringId", "isQuorate", "reason"})
+    public record QuorumChange(long atMs, String ringId, boolean isQuorate, String reason) {}
+
     static HistoryView of(final JournalPage journal) {
         final List<Configuration> configurations = new ArrayList<>();
+        final List<QuorumChange> quorumChanges = new ArrayList<>();
         for (final JournalPage.Entry entry : journal.ofCluster()) {
             if (entry.event() instanceof NodeEvent.RingChanged change) {
                 configurations.add(new Configuration(
@@ -42,8 +53,13 @@ public record HistoryView(long sinceMs, List<Configuration> configurations) {
                         RingView.numbers(change.joined()),
                         RingView.numbers(change.left()),
                         change.cause()));
+            } else if (entry.event() instanceof NodeEvent.QuorumChanged change) {
+                final String ringId = configurations.isEmpty()
+                        ? null
+                        : configurations.getLast().ringId();
+                quorumChanges.add(new QuorumChange(entry.atMs(), ringId, change.isQuorate(), change.reason()));
             }
         }
-        return new HistoryView(journal.startedAtMs(), configurations);
+        return new HistoryView(journal.startedAtMs(), configurations, quorumChanges);
     }
 }

@@ -7,6 +7,8 @@ package io.totemic.management;
 import io.totemic.management.live.EventStreams.Latest;
 import io.totemic.management.live.RateHistory;
 import io.totemic.management.live.ServerSentEvent;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -62,6 +64,12 @@ final class LivePictures {
         return latest;
     }
 
+    /** As browsers name zones. */
+    private static String zone() {
+        final ZoneId zone = ZoneId.systemDefault().normalized();
+        return zone.equals(ZoneOffset.UTC) ? "UTC" : zone.getId();
+    }
+
     private CompletionStage<LiveView> picture() {
         final long event = node.journal().page().last();
         return node.snapshot()
@@ -69,7 +77,8 @@ final class LivePictures {
                         .thenApply(shown -> new LiveView(
                                 node.journal().page().startedAtMs(),
                                 event,
-                                shown,
+                                zone(),
+                                shown.withoutOwnStates(),
                                 RingView.of(
                                         snapshot.view(),
                                         node.journal().meter().token(),

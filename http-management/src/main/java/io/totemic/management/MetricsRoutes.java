@@ -38,12 +38,10 @@ final class MetricsRoutes extends AllDirectives implements AutoCloseable {
     Route routes() {
         return path(
                 "metrics",
-                () -> get(() -> optionalHeaderValueByName(
-                        "Accept",
-                        accepted -> Viewer.extract(viewer -> completeWithFuture(question.ask(
-                                node::snapshot,
-                                snapshot -> answer(
-                                        metrics(node, cluster, snapshot, viewer), viewer, accepted.orElse(""))))))));
+                () -> get(() -> extractRequest(request -> Viewer.extract(viewer -> completeWithFuture(question.ask(
+                        node::snapshot,
+                        snapshot ->
+                                answer(metrics(node, cluster, snapshot, viewer), viewer, Accepted.by(request))))))));
     }
 
     static List<MetricSnapshot> metrics(
@@ -74,11 +72,14 @@ final class MetricsRoutes extends AllDirectives implements AutoCloseable {
                         replica -> resources.contentOf(replica).counts()));
     }
 
-    private HttpResponse answer(final List<MetricSnapshot> metrics, final Viewer viewer, final String accepted) {
+    private HttpResponse answer(final List<MetricSnapshot> metrics, final Viewer viewer, final Accepted accepted) {
         if (getClass().getResource("/io/micrometer/prometheusmetrics/PrometheusMeterRegistry.class") == null) {
             return JsonAnswers.error(StatusCodes.NOT_FOUND, "this route needs micrometer-registry-prometheus");
         }
-        final MetricsText.Page page = text().write(metrics, viewer.seesHost(), accepted);
+        final MetricsText.Format format = accepted.prefers("application/openmetrics-text", "text/plain")
+                ? MetricsText.Format.OPEN_METRICS
+                : MetricsText.Format.PLAIN;
+        final MetricsText.Page page = text().write(metrics, viewer.seesHost(), format);
         return HttpResponse.create().withEntity(ContentTypes.parse(page.contentType()), page.bytes());
     }
 

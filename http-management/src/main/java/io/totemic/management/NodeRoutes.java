@@ -173,7 +173,8 @@ final class NodeRoutes extends AllDirectives implements AutoCloseable {
     private Route live(final Viewer viewer) {
         final LivePictures shared =
                 pictures.computeIfAbsent(viewer, first -> new LivePictures(question, node, status, rates, viewer));
-        final String sight = viewer.hasCredentials() ? "keys" : viewer.seesAll() ? "names" : "ring";
+        final String sight =
+                viewer.hasCredentials() ? viewer.seesAll() ? "keys" : "prefixes" : viewer.seesAll() ? "names" : "ring";
         return complete(StreamAnswers.of(streams, streams.ofLatest(shared::latest))
                 .addHeader(RawHeader.create("Totemic-Sight", sight)));
     }

@@ -5,6 +5,7 @@
 package io.totemic.management;
 
 import io.totemic.Replicas;
+import io.totemic.budget.Fill;
 import io.totemic.lock.Candidate;
 import io.totemic.lock.LockEngine;
 import io.totemic.lock.engine.LockQueues;
@@ -26,6 +27,7 @@ import io.totemic.spi.StateType;
 import io.totemic.spi.StateTypes;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -63,7 +65,21 @@ final class StateLists {
             boolean holdsData,
             boolean dropsOldest,
             List<String> troubles,
-            List<String> warnings) {}
+            List<String> warnings) {
+
+        private static final Selection.Traits<ReplicaView> TRAITS = new Selection.Traits<>(
+                ReplicaView::group,
+                ReplicaView::name,
+                replica -> Objects.requireNonNullElse(replica.usedBytes, 0L),
+                ReplicaView::needsAttention);
+
+        private boolean needsAttention() {
+            return !isServing
+                    || !warnings.isEmpty()
+                    || troubles.stream().anyMatch(name -> counts.getOrDefault(name, 0L) > 0)
+                    || (limitBytes != null && !dropsOldest && Fill.isNearlyFull(usedBytes, limitBytes));
+        }
+    }
 
     record LockView(
             String table,
@@ -90,6 +106,9 @@ final class StateLists {
             List<String> candidateClients) {}
 
     record RoleView(String name, String workload, List<Long> active, List<Long> standby, boolean isCurrent) {
+        private static final Selection.Traits<RoleView> TRAITS = new Selection.Traits<>(
+                RoleView::position, RoleView::workload, role -> role.active.size(), role -> role.active.isEmpty());
+
         private String position() {
             return name + SEPARATOR + workload;
         }
@@ -135,12 +154,16 @@ final class StateLists {
     }
 
     /** With a label, only the replicas of that kind are listed. */
-    PageView<ReplicaView> replicas(
-            final Paging paging, final boolean withLeaders, final boolean withQueues, final Optional<String> label) {
+    Selection.CountedPage<ReplicaView> replicas(
+            final Paging paging,
+            final Selection selection,
+            final boolean withLeaders,
+            final boolean withQueues,
+            final Optional<String> label) {
         final Predicate<StateKind> kinds = kind -> (withLeaders || !LEADERS.test(kind))
                 && (withQueues || !kind.equals(QueueStore.KIND))
                 && label.map(kind.label()::equals).orElse(true);
-        return paging.page(from -> from(from, kinds), StateLists::groupOf, this::replicaView);
+        return selection.page(paging, from("", kinds).map(this::replicaView), ReplicaView.TRAITS);
     }
 
     /** The group of this name; else those of the states that their users call so. */
@@ -177,22 +200,15 @@ final class StateLists {
                 row -> row.view().apply(display)));
     }
 
-    PageView<RoleView> roles(final Paging paging) {
-        return paging.page(this::rolesFrom, RoleView::position, role -> role);
+    Selection.CountedPage<RoleView> roles(final Paging paging, final Selection selection) {
+        return selection.page(paging, from("", RolesType.KIND::equals).flatMap(this::rolesOf), RoleView.TRAITS);
     }
 
-    private Stream<RoleView> rolesFrom(final String position) {
-        final String[] start = position.split(SEPARATOR, 2);
-        return from(RolesType.KIND.groupOf(start[0]), RolesType.KIND::equals)
-                .flatMap(table ->
-                        rolesOf(table, start.length > 1 && nameOf(table).equals(start[0]) ? start[1] : ""));
-    }
-
-    private Stream<RoleView> rolesOf(final Inspection table, final String from) {
+    private Stream<RoleView> rolesOf(final Inspection table) {
         if (!(resources.contentOf(table) instanceof RolesType.Workloads workloads)) {
             return Stream.empty();
         }
-        return workloads.owners().tailMap(from).entrySet().stream()
+        return workloads.owners().entrySet().stream()
                 .map(work -> new RoleView(
                         nameOf(table),
                         work.getKey(),

@@ -6,6 +6,7 @@ package io.totemic.management;
 
 import io.totemic.Replicas;
 import io.totemic.log.NodeLoggers;
+import io.totemic.management.metrics.ClientUse;
 import io.totemic.replicated.StateKind;
 import io.totemic.replicated.engine.BackupWriter;
 import io.totemic.replicated.engine.Backups;
@@ -21,6 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.server.AllDirectives;
@@ -54,6 +56,7 @@ final class StateRoutes extends AllDirectives {
                 "replicas",
                 (lists, paging) -> lists.replicas(
                         paging,
+                        Selection.of(query),
                         !"false".equals(query.get("leaders")),
                         !"false".equals(query.get("queues")),
                         Optional.ofNullable(query.get("kind")))));
@@ -68,19 +71,20 @@ final class StateRoutes extends AllDirectives {
     }
 
     Route roles() {
-        return list("roles", StateLists::roles);
+        return parameterMap(query -> list("roles", (lists, paging) -> lists.roles(paging, Selection.of(query))));
     }
 
     Route sessions() {
         return at(
                 "sessions",
-                get(() -> Viewer.extract(viewer ->
-                        paged(paging -> complete(JsonAnswers.of(StatusCodes.OK, sessionsFor(viewer, paging)))))));
+                get(() -> parameterMap(query -> Viewer.extract(viewer -> paged(paging -> complete(JsonAnswers.of(
+                        StatusCodes.OK,
+                        Selection.of(query).page(paging, sessionsFor(viewer), ClientLists.TRAITS))))))));
     }
 
     /** A session belongs to no prefix, and its name may tell of another team's hosts. */
-    private Paging.PageView<?> sessionsFor(final Viewer viewer, final Paging paging) {
-        return viewer.seesAll() ? clients().page(paging) : new Paging.PageView<>(List.of(), null);
+    private Stream<ClientUse> sessionsFor(final Viewer viewer) {
+        return viewer.seesAll() ? clients().all().stream() : Stream.empty();
     }
 
     Route endSession() {
@@ -159,7 +163,7 @@ final class StateRoutes extends AllDirectives {
                                 JsonAnswers.error(StatusCodes.BAD_REQUEST, "the parameter " + name + " is missing"))));
     }
 
-    private Route list(final String name, final BiFunction<StateLists, Paging, Paging.PageView<?>> page) {
+    private Route list(final String name, final BiFunction<StateLists, Paging, ?> page) {
         return at(
                 name,
                 get(() -> Viewer.extract(viewer -> paged(paging -> complete(

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * A histogram of durations that one thread writes without locks or allocation, and any thread reads with a short delay.
+ * A histogram of durations that is written without locks or allocation, and that any thread reads with a short delay.
  */
 public final class Durations {
 
@@ -56,6 +56,13 @@ public final class Durations {
             return new Snapshot(boundsNs, more, sumNs - earlier.sumNs);
         }
 
+        /** These durations and the others. */
+        Snapshot plus(final Snapshot others) {
+            final long[] both = new long[counts.length];
+            Arrays.setAll(both, i -> counts[i] + others.counts[i]);
+            return new Snapshot(boundsNs, both, sumNs + others.sumNs);
+        }
+
         /** The same durations in a third of the buckets, with the bounds 10 µs, 30 µs, 100 µs, and so on. */
         public Snapshot coarse() {
             final int step = 3;
@@ -87,9 +94,19 @@ public final class Durations {
     }
 
     void record(final long durationNs) {
-        final int at = Arrays.binarySearch(BOUNDS_NS, durationNs);
-        add(at < 0 ? -at - 1 : at, 1);
+        add(bucketOf(durationNs), 1);
         add(SUM, durationNs);
+    }
+
+    /** For a histogram that several threads write. */
+    void recordShared(final long durationNs) {
+        counters.incrementAndGet(bucketOf(durationNs));
+        counters.addAndGet(SUM, durationNs);
+    }
+
+    private static int bucketOf(final long durationNs) {
+        final int at = Arrays.binarySearch(BOUNDS_NS, durationNs);
+        return at < 0 ? -at - 1 : at;
     }
 
     private void add(final int index, final long more) {

@@ -54,8 +54,13 @@ public record JournalPage(
         }
     }
 
-    /** Whether a node is on the ring, and since when. */
-    public record Presence(boolean isMember, long sinceMs) {}
+    /**
+     * Whether a node is on a ring with this one, and since when.
+     *
+     * @param hasArrived whether it has joined the cluster then. Otherwise it may have been there for long, and this
+     *     node has come to it
+     */
+    public record Presence(boolean isMember, long sinceMs, boolean hasArrived) {}
 
     public JournalPage {
         ofCluster = List.copyOf(ofCluster);
@@ -80,7 +85,8 @@ public record JournalPage(
             return this;
         }
         final TreeMap<NodeId, Presence> moved = new TreeMap<>(presence);
-        moved.replaceAll((node, before) -> new Presence(before.isMember(), before.sinceMs() + byMs));
+        moved.replaceAll(
+                (node, before) -> new Presence(before.isMember(), before.sinceMs() + byMs, before.hasArrived()));
         return new JournalPage(
                 startedAtMs,
                 last,
@@ -125,10 +131,20 @@ public record JournalPage(
 
     private SortedMap<NodeId, Presence> after(final NodeEvent.RingChanged change, final long nowMs) {
         final TreeMap<NodeId, Presence> next = new TreeMap<>(presence);
-        change.left().forEach(node -> next.put(node, new Presence(false, nowMs)));
-        change.joined().forEach(node -> next.put(node, new Presence(true, nowMs)));
-        change.members().forEach(node -> next.putIfAbsent(node, new Presence(true, nowMs)));
+        change.left().forEach(node -> next.put(node, new Presence(false, nowMs, false)));
+        change.joined().forEach(node -> next.put(node, new Presence(true, nowMs, arrives(node, change))));
+        change.members().forEach(node -> next.putIfAbsent(node, new Presence(true, nowMs, false)));
         return next;
+    }
+
+    /** Only the larger part, with quorum, can say that. Without a quorum provider, a starting node has quorum too. */
+    private boolean arrives(final NodeId node, final NodeEvent.RingChanged change) {
+        final int stayed = change.members().size() - change.joined().size();
+        return quorum != null
+                && quorum.event() instanceof NodeEvent.QuorumChanged last
+                && last.isQuorate()
+                && stayed >= change.joined().size()
+                && (stayed > 1 || presence.containsKey(node));
     }
 
     JournalPage withPause(final long lengthNs, final long nowMs) {

@@ -5,6 +5,9 @@
 package io.totemic.journal;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.calls.LocalCalls;
+import io.totemic.calls.Outcome;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,24 +21,6 @@ import java.util.stream.Collectors;
  */
 @InternalApi
 public final class ServiceMeter {
-
-    /** What became of a call. */
-    public enum Outcome {
-        DONE,
-        /** A condition or a fence has kept a write from being made. */
-        UNMET,
-        SESSION_ENDED,
-        NOT_ALLOWED,
-        REFUSED,
-        FULL,
-        UNAVAILABLE,
-        UNKNOWN;
-
-        /** Whether the cluster has failed the client, rather than given a right answer. */
-        public boolean isFailure() {
-            return this == FULL || this == UNAVAILABLE || this == UNKNOWN;
-        }
-    }
 
     /** What became of a handshake. */
     public enum Handshake {
@@ -66,14 +51,17 @@ public final class ServiceMeter {
     private final Map<Handshake, LongAdder> handshakes = new ConcurrentHashMap<>();
     private final Durations handshakeTimes = new Durations();
     private final Durations syncs = new Durations();
+    private final Map<LocalCalls.Kind, Durations> localTimes = new EnumMap<>(LocalCalls.Kind.class);
+    private final LocalCalls local =
+            new LocalCalls(kind -> localTimes.computeIfAbsent(kind, _ -> new Durations())::recordShared);
     private volatile Supplier<List<TokenUse>> tokens = List::of;
 
     /** A call was answered. {@code mayWait} says that it is meant to wait for news, as a heartbeat is. */
     public void onCall(final String name, final Outcome outcome, final long tookNs, final boolean mayWait) {
         count(calls, new Calls(name, outcome));
-        record(timesByCall.computeIfAbsent(name, absent -> new Durations()), tookNs);
+        timesByCall.computeIfAbsent(name, absent -> new Durations()).recordShared(tookNs);
         if (!mayWait) {
-            record(promptCalls, tookNs);
+            promptCalls.recordShared(tookNs);
         }
     }
 
@@ -86,13 +74,13 @@ public final class ServiceMeter {
     public void onHandshake(final Handshake outcome, final long tookNs) {
         count(handshakes, outcome);
         if (outcome == Handshake.ESTABLISHED) {
-            record(handshakeTimes, tookNs);
+            handshakeTimes.recordShared(tookNs);
         }
     }
 
     /** The file of a durable state was synced. */
     public void onSync(final long tookNs) {
-        record(syncs, tookNs);
+        syncs.recordShared(tookNs);
     }
 
     /** Sets who knows the tokens. */
@@ -104,15 +92,28 @@ public final class ServiceMeter {
         counters.computeIfAbsent(key, absent -> new LongAdder()).increment();
     }
 
-    /** A histogram takes one writer at a time. */
-    private synchronized void record(final Durations durations, final long tookNs) {
-        durations.record(tookNs);
-    }
-
     private static <K> Map<K, Long> sums(final Map<K, LongAdder> counters) {
         return counters.entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, each -> each.getValue().sum()));
+    }
+
+    /** The calls of the application on this node itself. */
+    public LocalCalls local() {
+        return local;
+    }
+
+    public Durations.Snapshot localTimes(final LocalCalls.Kind kind) {
+        return localTimes.get(kind).snapshot();
+    }
+
+    /** The times of all local calls but those for locks, which are meant to wait. */
+    public Durations.Snapshot promptLocalCalls() {
+        return localTimes.keySet().stream()
+                .filter(kind -> kind != LocalCalls.Kind.LOCK_ACQUIRE)
+                .map(this::localTimes)
+                .reduce(Durations.Snapshot::plus)
+                .orElseThrow();
     }
 
     public Map<Calls, Long> calls() {

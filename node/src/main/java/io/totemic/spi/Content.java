@@ -4,6 +4,7 @@
  */
 package io.totemic.spi;
 
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -28,6 +29,13 @@ public interface Content {
             implements Content {
         /** Only the application knows what the state means. */
         public static final Content NONE = new Lists(null, null, Map.of(), Map.of());
+
+        /** The same with further counts. */
+        public Lists with(final Map<String, Long> further) {
+            final Map<String, Long> more = new LinkedHashMap<>(counts);
+            more.putAll(further);
+            return new Lists(size, bytes, more, lists);
+        }
     }
 
     /** The number of entries, jobs or the like; null if it is not known. */

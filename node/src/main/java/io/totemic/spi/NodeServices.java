@@ -8,6 +8,7 @@ import com.typesafe.config.Config;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
 import io.totemic.async.Activities;
+import io.totemic.calls.LocalCalls;
 import io.totemic.calls.NodeUsers;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.NodeConfig;
@@ -95,6 +96,11 @@ public interface NodeServices extends TotemicNode.Services {
 
     /** What has happened on this node recently. */
     NodeJournal journal();
+
+    /** Where the handles of the application count their calls. */
+    default LocalCalls localCalls() {
+        return journal().host().service().local();
+    }
 
     /** Turns encryption on while the node runs. */
     Encryption encryption();

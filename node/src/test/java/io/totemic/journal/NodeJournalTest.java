@@ -55,8 +55,24 @@ final class NodeJournalTest {
                         new NodeEvent.RingChanged(
                                 ring(8), NodeSet.of(ONE, TWO), NodeSet.EMPTY, NodeSet.of(THREE), "the token was lost"));
         assertThat(journal.page().presence())
-                .containsEntry(ONE, new JournalPage.Presence(true, 1_000))
-                .containsEntry(THREE, new JournalPage.Presence(false, 5_000));
+                .containsEntry(ONE, new JournalPage.Presence(true, 1_000, false))
+                .containsEntry(THREE, new JournalPage.Presence(false, 5_000, false));
+    }
+
+    @Test
+    void shouldKnowThatANodeHasArrivedOnlyIfThisOneWasInTheClusterBefore() {
+        deliver(4, NodeSet.of(ONE), NodeSet.of(ONE));
+        deliver(8, ALL, NodeSet.of(TWO, THREE));
+        assertThat(journal.page().presence().values()).noneMatch(JournalPage.Presence::hasArrived);
+
+        journal.add(new NodeEvent.QuorumChanged(true, "enough votes"));
+        deliver(12, ALL, NodeSet.of(THREE));
+        assertThat(journal.page().presence().get(THREE).hasArrived()).isTrue();
+        assertThat(journal.page().presence().get(TWO).hasArrived()).isFalse();
+
+        // This node was paused, and the others went on.
+        deliver(16, ALL, NodeSet.of(TWO, THREE));
+        assertThat(journal.page().presence().values()).noneMatch(JournalPage.Presence::hasArrived);
     }
 
     @Test
@@ -69,7 +85,7 @@ final class NodeJournalTest {
                 (NodeEvent.RingChanged) journal.page().ofCluster().get(1).event();
         assertThat(change.left()).isEqualTo(NodeSet.of(THREE));
         assertThat(change.joined()).isEqualTo(NodeSet.of(THREE));
-        assertThat(journal.page().presence()).containsEntry(THREE, new JournalPage.Presence(true, 5_000));
+        assertThat(journal.page().presence()).containsEntry(THREE, new JournalPage.Presence(true, 5_000, false));
     }
 
     @Test
@@ -149,7 +165,7 @@ final class NodeJournalTest {
         assertThat(journal.page().ofCluster())
                 .extracting(JournalPage.Entry::atMs)
                 .containsExactly(7_201_000L, 7_205_000L);
-        assertThat(journal.page().presence()).containsEntry(ONE, new JournalPage.Presence(true, 7_201_000));
+        assertThat(journal.page().presence()).containsEntry(ONE, new JournalPage.Presence(true, 7_201_000, false));
         assertThat(journal.page().pauses().lastAtMs()).isEqualTo(7_201_000);
         assertThat(journal.page().lateTokens().lastAtMs()).isZero();
 

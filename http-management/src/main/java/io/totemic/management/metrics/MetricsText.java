@@ -59,6 +59,12 @@ public final class MetricsText implements AutoCloseable {
         return registry;
     }
 
+    /** There is no protobuf: every Prometheus reads text, and no metric here is a native histogram. */
+    public enum Format {
+        PLAIN,
+        OPEN_METRICS
+    }
+
     /** A text with its media type. */
     public record Page(String contentType, byte[] bytes) {}
 
@@ -66,16 +72,18 @@ public final class MetricsText implements AutoCloseable {
      * The metrics as text.
      *
      * @param isWithApplication whether to add the meters of the application, whose tags may hold its data
-     * @param accepted the header Accept of the request; empty for the plain format
      */
-    public Page write(final List<MetricSnapshot> ofNode, final boolean isWithApplication, final String accepted) {
+    public Page write(final List<MetricSnapshot> ofNode, final boolean isWithApplication, final Format format) {
         final MetricSnapshots.Builder all = MetricSnapshots.builder();
         ofNode.forEach(all::metricSnapshot);
         (isWithApplication ? withApplication : ofJvm)
                 .getPrometheusRegistry()
                 .scrape()
                 .forEach(all::metricSnapshot);
-        final ExpositionFormatWriter writer = formats.findWriter(accepted);
+        final ExpositionFormatWriter writer = switch (format) {
+            case PLAIN -> formats.getPrometheusTextFormatWriter();
+            case OPEN_METRICS -> formats.getOpenMetricsTextFormatWriter();
+        };
         final ByteArrayOutputStream text = new ByteArrayOutputStream();
         try {
             writer.write(text, all.build());

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** The metrics of the service that clients get. */
+/** The metrics of the service that clients and the application get. */
 final class ServiceMetrics {
     private static final double MS_PER_S = TimeUnit.SECONDS.toMillis(1);
 
@@ -22,6 +22,7 @@ final class ServiceMetrics {
 
     static void addTo(final MetricFamilies families, final ServiceMeter meter) {
         addCalls(families, meter);
+        addLocalCalls(families, meter);
         // Prometheus sees no increase in a counter that it has never seen at 0, so those for alerts begin there.
         final Map<String, Long> refusals = new TreeMap<>(Map.of("401", 0L));
         meter.refusals().forEach((status, count) -> refusals.put(status.toString(), count));
@@ -58,12 +59,24 @@ final class ServiceMetrics {
     private static void addCalls(final MetricFamilies families, final ServiceMeter meter) {
         final Map<Labels, Double> calls = new HashMap<>();
         meter.calls()
-                .forEach((kind, count) ->
-                        calls.put(Labels.of("call", kind.name(), "outcome", labelOf(kind.outcome())), (double) count));
+                .forEach((kind, count) -> calls.put(
+                        Labels.of("call", kind.name(), "outcome", kind.outcome().label()), (double) count));
         families.counter("client_calls", "Calls of clients that this node has answered.", calls);
         final Map<Labels, Durations.Snapshot> times = new HashMap<>();
         meter.timesByCall().forEach((call, durations) -> times.put(Labels.of("call", call), durations.coarse()));
         families.histogram("client_call_seconds", "Time from the arrival of a whole call until its answer.", times);
+    }
+
+    private static void addLocalCalls(final MetricFamilies families, final ServiceMeter meter) {
+        final Map<Labels, Double> calls = new HashMap<>();
+        final Map<Labels, Durations.Snapshot> times = new HashMap<>();
+        meter.local().totals().forEach((kind, outcomes) -> {
+            final Labels call = Labels.of("call", labelOf(kind));
+            outcomes.forEach((outcome, count) -> calls.put(call.add("outcome", outcome.label()), (double) count));
+            times.put(call, meter.localTimes(kind).coarse());
+        });
+        families.counter("local_calls", "Calls that the application has made on its own node.", calls);
+        families.histogram("local_call_seconds", "Time from such a call until its answer.", times);
     }
 
     private static String labelOf(final Enum<?> outcome) {

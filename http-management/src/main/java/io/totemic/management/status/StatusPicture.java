@@ -118,7 +118,9 @@ public final class StatusPicture {
     private StatusView.Node node(final NodeId id, final String name, final List<String> addresses, final int votes) {
         final JournalPage.Presence presence = sources.journal().presence().get(id);
         final boolean isUp = members.contains(id);
-        final boolean isKnown = presence != null && presence.isMember() == isUp;
+        final boolean isSelf = id.equals(sources.view().self().nodeId());
+        final boolean isKnown =
+                presence != null && presence.isMember() == isUp && (!isUp || isSelf || presence.hasArrived());
         return new StatusView.Node(
                 id.unsigned(),
                 name,
@@ -128,7 +130,7 @@ public final class StatusPicture {
                 isKnown ? presence.sinceMs() : 0,
                 presence != null,
                 sources.seen().keepers().contains(id),
-                id.equals(sources.view().self().nodeId())
+                isSelf
                         ? ThisBuild.release().toString()
                         : sources.view().membership().levels().versions().get(id));
     }

@@ -181,4 +181,12 @@ public record StatusView(
         warnings = List.copyOf(warnings);
         budgets = budgets == null ? List.of() : List.copyOf(budgets);
     }
+
+    /** The same without the groups that have a replica on this node. */
+    public StatusView withoutOwnStates() {
+        final List<Group> others =
+                groups.stream().filter(group -> group.replica() == null).toList();
+        return new StatusView(
+                verdict, level, atMs, node, ring, quorum, nodes, links, others, changes, warnings, budgets);
+    }
 }

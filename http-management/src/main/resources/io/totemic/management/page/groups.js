@@ -5,7 +5,7 @@ import {byId, html, setText} from "./dom.js";
 export function drawGroups({status}) {
   const {nodes} = status;
   const groups = status.groups.filter((group) => group.kind === null && !group.isInternal);
-  setText(byId("no-groups"), `Nobody has joined ${status.groups.length > 0 ? "any other" : "a"} group.`);
+  setText(byId("no-groups"), "The application has joined no group of its own.");
   byId("no-groups").hidden = groups.length > 0;
   byId("members").hidden = groups.length === 0;
   const head = html(

@@ -18,9 +18,10 @@ export function drawHistory(history, status) {
     html("th", {scope: "col", class: "wide"}, "Cause"),
     html("th", {scope: "col", class: "number wide"}, "Lasted"),
   );
-  const rows = rings.map((ring, index) => {
+  const rows = rings.flatMap((ring, index) => {
     const next = rings[index + 1];
-    return html(
+    const decisions = history.quorumChanges.filter((each) => each.ringId === ring.ringId);
+    const row = html(
       "tr",
       {title: `ring ${ring.ringId}`},
       html("th", {scope: "row", class: "time"}, at(ring.atMs)),
@@ -29,9 +30,29 @@ export function drawHistory(history, status) {
       html("td", {class: "wide"}, sentence(ring.cause)),
       html("td", {class: "number wide"}, next ? length(next.atMs - ring.atMs) : "now"),
     );
+    return [row, ...decisions.map((each) => decision(each, ring, next, status.nodes))];
   });
   byId("rings").replaceChildren(html("thead", {}, head), html("tbody", {}, ...rows.reverse()));
 }
+
+/** The lanes pass this row as they leave its ring. */
+function decision({atMs, isQuorate, reason}, ring, next, nodes) {
+  return html(
+    "tr",
+    {},
+    html("th", {scope: "row", class: "time"}, at(atMs)),
+    ...nodes.map(({nodeId}) => html("td", {class: stays(ring, next, nodeId) ? "lane before later" : "lane"})),
+    html(
+      "td",
+      {},
+      html("b", {class: !isQuorate && "attention"}, isQuorate ? "Quorum gained" : "No quorum"),
+      html("span", {class: "narrow"}, sentence(reason)),
+    ),
+    html("td", {class: "wide", colspan: 2}, sentence(reason)),
+  );
+}
+
+const stays = (ring, next, id) => ring.members.includes(id) && next?.members.includes(id) && !next.joined.includes(id);
 
 function lane(ring, next, id) {
   const isMember = ring.members.includes(id);
@@ -39,7 +60,7 @@ function lane(ring, next, id) {
   if (isMember) {
     classes.push("member");
     // The line goes on to the ring above and below if the node was there all the time.
-    if (next?.members.includes(id) && !next.joined.includes(id)) {
+    if (stays(ring, next, id)) {
       classes.push("later");
     }
     if (!ring.joined.includes(id)) {

@@ -4,6 +4,8 @@ import {authorization} from "./token.js";
 
 const SILENCE_MS = 5000;
 const RETRY_MS = 1500;
+const GLANCE_MS = 10_000;
+const ANSWER_MS = 20_000;
 
 /** The data of each server-sent event with its type. EventSource cannot send a token. */
 async function* eventsOf(response) {
@@ -24,22 +26,27 @@ async function* eventsOf(response) {
 
 /**
  * Calls `onPicture` with each new picture and what the node lets this page see, `onTrouble` with the reason if the node
- * cannot make one, `onRefused` with the reason if it wants a token, and `onGone` with the time of the last sign of life
- * when the node is gone. It comes back by itself.
+ * cannot make one, `onRefused` with the reason if it wants a token, and `onGone` with the length of the silence when
+ * the node is gone. It comes back by itself.
+ *
+ * A browser has only six connections to a node. So a hidden tab gives up its stream, which `onPaused` hears, and takes
+ * one picture now and then for its title.
  */
-export function listen({onPicture, onTrouble, onRefused, onGone}) {
+export function listen({onPicture, onTrouble, onRefused, onGone, onPaused}) {
   let connection = null;
-  let isClosed = false;
+  /** "open", "closed" by the node, "paused" or "refused". */
+  let state = "open";
   let heardMs = Date.now();
+  /** When the last pause has ended: silence in a pause says nothing. */
+  let resumedMs = 0;
   let openedMs = 0;
 
   async function read(signal) {
     const headers = {Accept: "text/event-stream", ...authorization()};
     const response = await fetch("cluster/live", {headers, signal, cache: "no-store"});
     if (response.status === 401 || response.status === 403) {
-      const problem = await response.json().catch(() => ({detail: "the node refuses this browser"}));
-      clearInterval(watch);
-      onRefused(problem.detail);
+      state = "refused";
+      onRefused(await reasonOf(response));
       return;
     }
     for await (const {type, data} of eventsOf(response)) {
@@ -49,6 +56,10 @@ export function listen({onPicture, onTrouble, onRefused, onGone}) {
       } else if (type === "trouble") {
         onTrouble(data.error);
       }
+      if (document.hidden) {
+        pause();
+        return;
+      }
     }
     throw new Error("the stream has ended");
   }
@@ -56,36 +67,59 @@ export function listen({onPicture, onTrouble, onRefused, onGone}) {
   function open() {
     connection?.abort();
     connection = new AbortController();
-    isClosed = false;
     openedMs = Date.now();
+    resumedMs = state === "paused" ? openedMs : resumedMs;
+    state = "open";
     const {signal} = connection;
     read(signal).catch(() => {
       if (!signal.aborted) {
-        isClosed = true;
-        onGone(heardMs);
+        state = "closed";
+        onGone(Date.now() - heardMs);
       }
     });
   }
 
-  const watch = setInterval(() => {
+  function pause() {
+    connection.abort();
+    state = "paused";
+    onPaused();
+  }
+
+  function check() {
     // A process that was stopped keeps its connections, so silence counts too.
-    const isSilent = Date.now() - heardMs > SILENCE_MS;
-    if (isSilent) {
-      onGone(heardMs);
+    const isSilent = Date.now() - Math.max(heardMs, resumedMs) > SILENCE_MS;
+    const ageMs = Date.now() - openedMs;
+    if (state === "paused") {
+      if (!document.hidden || ageMs > GLANCE_MS) {
+        open();
+      }
+    } else if (state !== "refused") {
+      if (isSilent) {
+        onGone(Date.now() - heardMs);
+      }
+      if (state === "closed" ? ageMs > RETRY_MS : isSilent && ageMs > SILENCE_MS) {
+        open();
+      }
     }
-    if ((isClosed || isSilent) && Date.now() - openedMs > (isClosed ? RETRY_MS : SILENCE_MS)) {
-      open();
-    }
-  }, 500);
+  }
+
+  setInterval(check, 500);
+  document.addEventListener("visibilitychange", check);
   open();
 }
 
-/** The JSON of a route; null if the node does not answer. */
+async function reasonOf(response) {
+  const problem = await response.json().catch(() => null);
+  return problem?.detail ?? `the node answers with status ${response.status}`;
+}
+
+/** The JSON of a route as `data`, or else the `reason` why there is none. */
 export async function fetchJson(path) {
   try {
-    const response = await fetch(path, {headers: {Accept: "application/json", ...authorization()}});
-    return response.ok ? await response.json() : null;
+    const headers = {Accept: "application/json", ...authorization()};
+    const response = await fetch(path, {headers, signal: AbortSignal.timeout(ANSWER_MS)});
+    return response.ok ? {data: await response.json()} : {data: null, reason: await reasonOf(response)};
   } catch {
-    return null;
+    return {data: null, reason: "the node does not answer"};
   }
 }

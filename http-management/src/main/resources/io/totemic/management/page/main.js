@@ -1,22 +1,26 @@
 // Shows the ring as the node that serves this page sees it.
 
 import {byId, html, setText} from "./dom.js";
+import {Feed} from "./feed.js";
 import {drawGroups} from "./groups.js";
 import {drawHistory} from "./history.js";
 import {drawLinks} from "./links.js";
-import {fetchJson, listen} from "./live.js";
+import {listen} from "./live.js";
 import {Plots} from "./plots.js";
 import {Ring} from "./ring.js";
 import {Split} from "./split.js";
 import {drawState} from "./state.js";
-import {drawToken} from "./token.js";
+import {askForToken, NOTHING_SHOWN} from "./token.js";
 import {drawVotes} from "./votes.js";
-import {at, length, sentence} from "./words.js";
+import {at, length, nowMs, sentence, setClock} from "./words.js";
 
 const COLOURS = {ok: "%231d7f56", warning: "%23b26a00", critical: "%23c2352b", gone: "%23808a90"};
 
 let picture = null;
-let lastEvent = null;
+let plottedJournal = null;
+let listedEvent = null;
+const ratesFeed = new Feed(byId("rates"));
+const historyFeed = new Feed(byId("history"));
 const plots = new Plots(byId("plots"));
 const split = new Split(() => draw());
 const ring = new Ring(byId("diagram"), (id) => split.toggle(id));
@@ -40,7 +44,7 @@ function marginOf({mayFail, mayFailWithDevice}) {
   return mayFail > 0 ? `${failures(mayFail)}.${withDevice}` : withDevice || " The next node that fails may cost it.";
 }
 
-function drawVerdict({status}) {
+function drawVerdict({status, zone}) {
   const {level, quorum, nodes} = status;
   document.body.dataset.level = level;
   setText(byId("sentence"), `${sentence(status.verdict)}.`);
@@ -55,6 +59,7 @@ function drawVerdict({status}) {
   const self = nodes.find((node) => node.nodeId === status.node);
   setText(byId("cluster"), status.ring.cluster);
   setText(byId("self"), `seen by node ${status.node}${self?.name ? ` (${self.name})` : ""}`);
+  setText(byId("zone"), `times in ${/^[+-]/.test(zone) ? "UTC" : ""}${zone}`);
   mark(level, `${up}/${nodes.length} ${status.ring.cluster || "Totemic"}`);
 }
 
@@ -75,31 +80,51 @@ function connected(text, isLive) {
   }
 }
 
+/** The node has all samples. Whenever this page may have missed one, it asks for them. */
+async function drawRates({journal, ring: {rates}}) {
+  if (journal === plottedJournal && !ratesFeed.isOld && plots.isNext(rates)) {
+    plots.add(rates);
+  } else if (!ratesFeed.isLoading) {
+    const all = await ratesFeed.load("cluster/rates");
+    if (all !== null) {
+      plottedJournal = journal;
+      plots.reset(all.samples);
+    }
+  }
+}
+
+async function drawChanges({journal, lastEvent, status}) {
+  const event = `${journal}-${lastEvent}`;
+  if (event !== listedEvent && !historyFeed.isLoading) {
+    const history = await historyFeed.load("cluster/history");
+    if (history !== null) {
+      listedEvent = event;
+      drawHistory(history, status);
+      // Something may have happened during the request.
+      drawChanges(picture);
+    }
+  }
+}
+
 listen({
-  async onPicture(next, sight) {
-    const isOther = picture?.journal !== next.journal;
-    const hasGap = document.body.classList.contains("gone");
+  onPicture(next, sight) {
     picture = next;
+    setClock(next.status.atMs, next.zone);
     connected("live", true);
     drawVerdict(next);
-    draw();
-    drawVotes(next);
-    drawLinks(next);
-    drawGroups(next);
-    drawState(next, sight);
-    drawToken(sight);
-    if (isOther || hasGap) {
-      plots.reset((await fetchJson("cluster/rates"))?.samples ?? []);
-    } else {
-      plots.add(next.ring.rates);
+    if (!document.hidden) {
+      draw();
+      drawVotes(next);
+      drawLinks(next);
+      drawGroups(next);
+      drawState(next, sight);
+      drawRates(next);
+      drawChanges(next);
     }
-    if (isOther || lastEvent !== next.lastEvent) {
-      lastEvent = next.lastEvent;
-      const history = await fetchJson("cluster/history");
-      if (history !== null) {
-        drawHistory(history, next.status);
-      }
-    }
+  },
+  onPaused() {
+    document.body.classList.add("gone");
+    setText(byId("connection"), "paused");
   },
   onTrouble(reason) {
     connected("no answer", false);
@@ -113,9 +138,9 @@ listen({
     setText(byId("sentence"), "The node wants a token.");
     setText(byId("announcement"), "The node wants a token");
     setText(byId("reason"), `${sentence(reason)}.`);
-    drawToken("ring");
+    askForToken(NOTHING_SHOWN);
   },
-  onGone(heardMs) {
+  onGone(silentMs) {
     connected("trying again", false);
     const name = picture === null ? "The node" : `Node ${picture.status.node}`;
     setText(byId("sentence"), `${name} does not answer.`);
@@ -123,7 +148,7 @@ listen({
       byId("reason"),
       picture === null
         ? ""
-        : `It was last heard at ${at(heardMs)}, ${length(Date.now() - heardMs)}` +
+        : `It was last heard at ${at(nowMs())}, ${length(silentMs)}` +
             " ago. What you see below is how it was then. The page continues by itself when the node is back.",
     );
     byId("warnings").replaceChildren();

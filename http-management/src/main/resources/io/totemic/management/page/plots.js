@@ -1,7 +1,7 @@
 // Rates and times of the last ten minutes as small line plots that share their time and their reading line.
 
 import {byId, html, svg, setText} from "./dom.js";
-import {at, count, micros} from "./words.js";
+import {at, count, micros, nowMs} from "./words.js";
 
 const WIDTH = 320;
 const HEIGHT = 110;
@@ -10,7 +10,25 @@ const MINUTE_MS = 60_000;
 const SPANS_MS = [1, 2, 5, 10].map((minutes) => minutes * MINUTE_MS);
 const GAP_MS = 5000;
 
-// Times differ by powers of ten, so their axis is logarithmic.
+/** Samples are a second apart, so a longer step may have skipped one. */
+const STEP_MAX_MS = 1900;
+const FAILURES = ["full", "refused", "unavailable", "unknown"];
+
+/** Times differ by powers of ten, so their axis is logarithmic. */
+function times(title, key) {
+  const lines = [
+    [`${key}P99Us`, "p99"],
+    [`${key}P50Us`, "median"],
+  ];
+  return {title, show: micros, isLogarithmic: true, isOptional: true, lines};
+}
+
+/** A line for each outcome that has occurred, with the name that it has in the metrics. */
+function outcomes(title, key, names, others = {}) {
+  const lines = [...names.map((name) => [`${key}.${name}`, name]), ...Object.entries(others)];
+  return {title, show: count, isOptional: true, hasOptionalLines: true, lines};
+}
+
 const PLOTS = [
   {
     title: "Messages per second",
@@ -21,54 +39,20 @@ const PLOTS = [
     ],
   },
   {title: "Bytes per second", show: count, lines: [["deliveredBytes", "delivered"]]},
-  {
-    title: "Turn of the token",
-    show: micros,
-    isLogarithmic: true,
-    lines: [
-      ["rotationP99Us", "p99"],
-      ["rotationP50Us", "median"],
-    ],
-  },
-  {
-    title: "Until all have a message",
-    show: micros,
-    isLogarithmic: true,
-    lines: [
-      ["safeP99Us", "p99"],
-      ["safeP50Us", "median"],
-    ],
-  },
+  {...times("Turn of the token", "rotation"), isOptional: false},
+  {...times("Until all have a message", "safe"), isOptional: false},
   // The plots of the service are shown only once they have something to show.
-  {
-    title: "Calls of clients per second",
-    show: count,
-    isOptional: true,
-    lines: [
-      ["calls", "answered"],
-      ["failedCalls", "failed"],
-    ],
-  },
-  {
-    title: "Time of a call",
-    show: micros,
-    isLogarithmic: true,
-    isOptional: true,
-    lines: [
-      ["callP99Us", "p99"],
-      ["callP50Us", "median"],
-    ],
-  },
-  {
-    title: "Time of a sync to disk",
-    show: micros,
-    isLogarithmic: true,
-    isOptional: true,
-    lines: [
-      ["syncP99Us", "p99"],
-      ["syncP50Us", "median"],
-    ],
-  },
+  outcomes("Calls of clients per second", "outcomes", ["done", "unmet", "session-ended"], {
+    heartbeats: "of them heartbeats",
+  }),
+  outcomes("Refused or failed calls of clients per second", "outcomes", [...FAILURES, "not-allowed"], {
+    refusedRequests: "refused requests",
+  }),
+  times("Time of a call of a client", "call"),
+  outcomes("Calls of the application per second", "localOutcomes", ["done", "unmet", "abandoned"]),
+  outcomes("Refused or failed calls of the application per second", "localOutcomes", FAILURES),
+  times("Time of a call of the application", "local"),
+  times("Time of a sync to disk", "sync"),
   {
     title: "Handshakes per second",
     show: count,
@@ -78,10 +62,17 @@ const PLOTS = [
       ["failedHandshakes", "failed"],
     ],
   },
-  {title: "Refusals per second", show: count, isOptional: true, lines: [["refusals", "refused"]]},
 ];
 
-const flat = (sample) => ({...sample, ...sample.service});
+/** The figures of a sample by the keys of the lines. It names only the outcomes that have occurred. */
+function flat(sample) {
+  const figures = {...sample, ...sample.service};
+  for (const [key] of PLOTS.flatMap((plot) => plot.lines).filter(([key]) => key.includes("."))) {
+    const [counts, outcome] = key.split(".");
+    figures[key] = sample.service[counts][outcome] ?? 0;
+  }
+  return figures;
+}
 
 export class Plots {
   #samples = [];
@@ -97,6 +88,12 @@ export class Plots {
   reset(samples) {
     this.#samples = samples.map(flat);
     this.#draw();
+  }
+
+  /** Whether no sample can lie between the last one and this one. */
+  isNext(sample) {
+    const last = this.#samples.at(-1);
+    return sample === null || (last !== undefined && Math.abs(sample.atMs - last.atMs) < STEP_MAX_MS);
   }
 
   /** Adds the latest sample. */
@@ -138,7 +135,7 @@ export class Plots {
   }
 
   #endMs() {
-    return this.#samples.at(-1)?.atMs ?? Date.now();
+    return this.#samples.at(-1)?.atMs ?? nowMs();
   }
 
   /** How much time is shown: of a node that has just started, no more than there is. */
@@ -162,7 +159,13 @@ export class Plots {
       const y = (value) => HEIGHT - 1 - (HEIGHT - TOP - 1) * axis.share(value);
       const parts = [svg("path", {class: "grid", d: axis.marks.map((mark) => `M0 ${y(mark)}H${WIDTH}`).join("")})];
       plot.lines.forEach(([key], index) => {
-        parts.push(svg("path", {class: `line line${index}`, d: path(this.#samples, key, x, y)}));
+        const {item} = values[index];
+        item.hidden = Boolean(plot.hasOptionalLines) && !this.#samples.some((sample) => sample[key] > 0);
+        if (!item.hidden) {
+          const {line, dots} = path(this.#samples, key, x, y);
+          parts.push(svg("path", {class: `line line${index}`, d: line}));
+          parts.push(svg("path", {class: `line dots line${index}`, d: dots}));
+        }
       });
       if (this.#readMs !== null && read) {
         parts.push(svg("path", {class: "reading", d: `M${x(read)} ${TOP}V${HEIGHT}`}));
@@ -175,10 +178,8 @@ export class Plots {
         const shown = read?.[plot.lines[index][0]] ?? null;
         setText(value, shown === null ? "–" : plot.show(shown));
       });
-      drawing.setAttribute(
-        "aria-label",
-        `${plot.title}: ${values.map(({item}) => item.textContent).join(", ")};` + ` highest ${plot.show(highest)}`,
-      );
+      const legend = values.filter(({item}) => !item.hidden).map(({item}) => item.textContent);
+      drawing.setAttribute("aria-label", `${plot.title}: ${legend.join(", ")}; highest ${plot.show(highest)}`);
     }
   }
 }
@@ -190,19 +191,21 @@ function nearest(samples, ms) {
   );
 }
 
-/** A line that is interrupted where nothing was measured. */
+/** A line that is interrupted where nothing was measured, and dots for the samples that have no neighbour. */
 function path(samples, key, x, y) {
-  let line = "";
-  let lastMs = null;
-  for (const sample of samples) {
-    if (sample[key] === null) {
-      continue;
+  const runs = [];
+  let lastMs = -Infinity;
+  for (const sample of samples.filter((each) => each[key] !== null)) {
+    if (sample.atMs - lastMs > GAP_MS) {
+      runs.push([]);
     }
-    line += lastMs === null || sample.atMs - lastMs > GAP_MS ? "M" : "L";
-    line += `${x(sample).toFixed(1)} ${y(sample[key]).toFixed(1)}`;
+    runs.at(-1).push(`${x(sample).toFixed(1)} ${y(sample[key]).toFixed(1)}`);
     lastMs = sample.atMs;
   }
-  return line;
+  return {
+    line: runs.map((run) => (run.length > 1 ? `M${run.join("L")}` : "")).join(""),
+    dots: runs.map((run) => (run.length === 1 ? `M${run[0]}h0` : "")).join(""),
+  };
 }
 
 /** An axis from 0 to the next number that is 1, 2 or 5 times a power of ten. */

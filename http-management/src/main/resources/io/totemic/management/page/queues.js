@@ -5,33 +5,21 @@ import {sizeOf} from "./fill.js";
 import {PagedTable} from "./table.js";
 import {at, count, length, sentence} from "./words.js";
 
-const RATE_MS = 60_000;
 /** A deploy may leave a queue without a consumer for a moment. The status of the node waits as long. */
 const UNATTENDED_S = 30;
-
-/** By the name of a queue and of a total, the values that this page has seen in about the last minute. */
-const totals = new Map();
 
 const number = (value) => value?.toLocaleString("en");
 const noted = (isTrouble, text) => (isTrouble ? html("b", {class: "attention"}, text) : text);
 const isStuck = (counts) => counts.unattended > 0 && counts.oldestSeconds >= UNATTENDED_S;
 
-/** A total, with its rate while it grows. */
-function total({name, counts}, key) {
-  if (counts[key] === undefined) {
-    return null;
+/** A total, with what the node has seen it gain in the last minute. */
+function total({counts}, key) {
+  const gained = counts[`${key}LastMinute`];
+  if (gained === undefined) {
+    return number(counts[key]);
   }
-  const now = {value: counts[key], ms: performance.now()};
-  const id = `${key} ${name}`;
-  const seen = (totals.get(id) ?? []).filter((then) => now.ms - then.ms < RATE_MS && then.value <= now.value);
-  totals.set(id, [...seen, now]);
-  const first = seen[0] ?? now;
-  if (first.value === now.value || now.ms - first.ms < 1000) {
-    return number(now.value);
-  }
-  const perSecond = (1000 * (now.value - first.value)) / (now.ms - first.ms);
-  const rate = perSecond < 1 ? `${Math.round(60 * perSecond)}/min` : `${count(perSecond)}/s`;
-  return html("span", {}, `${number(now.value)} `, html("span", {class: "whole rate"}, `+${rate}`));
+  const span = counts.watchedSeconds ? ` in ${counts.watchedSeconds} s` : "/min";
+  return html("span", {}, `${number(counts[key])} `, html("span", {class: "whole rate"}, `+${count(gained)}${span}`));
 }
 
 function nextRun({counts: {nextRunSeconds, late}}) {
@@ -45,7 +33,9 @@ export function queueTable(remark) {
     id: "queues",
     title: "Queues",
     route: "replicas",
-    query: "&kind=queue",
+    query: {kind: "queue"},
+    noun: "queue",
+    hasSizes: true,
     columns: {
       Name: (queue) => queue.name,
       Waiting: ({counts}) => number(counts.waiting),

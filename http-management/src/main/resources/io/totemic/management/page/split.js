@@ -56,7 +56,7 @@ export class Split {
       return;
     }
     this.#asked = ringId + question;
-    const answer = isSplit ? await fetchJson(`cluster/quorum?split=${encodeURIComponent(question)}`) : null;
+    const answer = isSplit ? (await fetchJson(`cluster/quorum?split=${encodeURIComponent(question)}`)).data : null;
     if (this.#asked === ringId + question) {
       byId("parts").replaceChildren(...(answer?.parts ?? []).map(forecast));
     }

@@ -4,6 +4,7 @@ import {html} from "./dom.js";
 import {drawBudget, isNotable, sizeOf} from "./fill.js";
 import {queueTable} from "./queues.js";
 import {PagedTable} from "./table.js";
+import {askForToken, NOTHING_SHOWN} from "./token.js";
 import {at} from "./words.js";
 
 const LEADERS = ["election", "singleton"];
@@ -14,13 +15,14 @@ const WHOLE_MAX = 24;
 let names = new Map();
 
 const nodeName = (id) => names.get(id) || `node ${id}`;
-const whole = (text) => html("span", {class: text.length <= WHOLE_MAX && "whole"}, text);
+const whole = (text) => html("span", {class: text.length <= WHOLE_MAX ? "whole" : "text"}, text);
 const listed = (parts) => html("span", {}, ...parts.flatMap((part, index) => (index === 0 ? [part] : [", ", part])));
 /** Where a node acts for a client, the name of that client stands at the same index. */
 const nodes = (ids, clients = []) =>
   ids.length === 0 ? "nobody" : listed(ids.map((id, index) => whole(clients[index] ?? nodeName(id))));
 const holders = (item, ids, clients) => html("span", {}, nodes(ids, clients), item.isCurrent ? null : " (last known)");
-const since = (item) => (item.sinceMs ? at(item.sinceMs) : null);
+/** A node knows the time only of grants that it has seen. */
+const since = (sinceMs, isHeld) => (sinceMs ? whole(at(sinceMs)) : isHeld ? "not known to this node" : null);
 const waits = (reason) => html("span", {class: "attention"}, `waits: ${reason}`);
 
 /** An embedded node opens this table by itself. */
@@ -63,7 +65,9 @@ const replicas = new PagedTable({
   id: "replicas",
   title: "Replicated state",
   isFolded: true,
-  query: "&leaders=false&queues=false",
+  query: {leaders: false, queues: false},
+  noun: "state",
+  hasSizes: true,
   columns: {
     Name: (replica) => (replica.kind === "locks" ? tableName(replica.name) : replica.name),
     Kind: (replica) => whole(replica.noun + (replica.isDurable ? ", durable" : "")),
@@ -78,17 +82,18 @@ const leaders = new PagedTable({
   columns: {
     Name: (election) => election.name + (election.kind === "singleton" ? " (singleton)" : ""),
     Leader: leader,
-    Since: since,
+    Since: (election) => since(election.sinceMs, !election.openOn && election.leader !== null),
     "Next in line": (election) => (election.openOn ? null : nodes(election.candidates, election.candidateClients)),
   },
 });
 const roles = new PagedTable({
   id: "roles",
   title: "Roles",
+  noun: "workload",
   isFolded: true,
   columns: {
     Workload: (role) => role.workload,
-    Roles: (role) => role.name,
+    Roles: (role) => whole(role.name),
     Active: (role) => html("span", {class: role.active.length === 0 && "attention"}, holders(role, role.active)),
     Standby: (role) => nodes(role.standby),
   },
@@ -98,10 +103,10 @@ const locks = new PagedTable({
   title: "Locks",
   columns: {
     Key: (lock) => lock.key || lock.table,
-    Table: (lock) => (lock.key === "" ? null : tableName(lock.table)),
+    Table: (lock) => (lock.key === "" ? null : whole(tableName(lock.table))),
     "Held by": (lock) =>
       html("span", {}, holders(lock, lock.holders, lock.holderClients), lock.mode === "shared" ? ", shared" : null),
-    Since: since,
+    Since: (lock) => since(lock.sinceMs, lock.holders.length > 0),
     Waiting: (lock) => (lock.waiters.length === 0 ? null : nodes(lock.waiters, lock.waiterClients)),
   },
 });
@@ -109,6 +114,7 @@ const STANDINGS = {orphan: "has lost", ending: "was ended by an operator, on"};
 const sessions = new PagedTable({
   id: "sessions",
   title: "Clients",
+  noun: "client",
   isFolded: true,
   columns: {
     Name: (client) => client.name ?? "unnamed",
@@ -119,15 +125,15 @@ const sessions = new PagedTable({
     Address: (client) => client.address,
     Holds: (client) => String(client.holds),
     Waits: (client) => String(client.waits),
-    Leads: (client) => client.leads.join(", ") || null,
+    Leads: (client) => (client.leads.length === 0 ? null : listed(client.leads.map(whole))),
     Consumers: (client) => String(client.consumers),
     Session: (client) => client.id,
   },
 });
 const budget = html("p", {id: "budget", class: "budget"});
-replicas.section.firstChild.after(budget);
+replicas.tools.before(budget);
 const clients = html("p", {id: "clients", class: "budget"});
-sessions.section.firstChild.after(clients);
+sessions.tools.before(clients);
 
 /** Of a state that has no replica here, this node knows only the name and where it is. */
 function elsewhere({kind, noun, stateName, nodes: openOn}) {
@@ -136,22 +142,28 @@ function elsewhere({kind, noun, stateName, nodes: openOn}) {
 
 export function drawState({status}, sight) {
   if (sight === "ring") {
+    askForToken(NOTHING_SHOWN);
     return;
   }
   names = new Map(status.nodes.map((node) => [node.nodeId, node.name]));
   drawBudget(budget, "All state together", status, "state");
   drawBudget(clients, "Memory for clients of this node", status, "clients");
-  const states = status.groups.filter((group) => group.kind !== null && !group.isInternal);
-  const others = states.filter((group) => group.replica === null).map(elsewhere);
+  const others = status.groups.filter((group) => group.kind !== null && !group.isInternal).map(elsewhere);
   queues.refresh({further: others.filter(({kind}) => kind === "queue")});
   replicas.refresh({
     further: others.filter(({kind}) => kind !== "queue" && !LEADERS.includes(kind)),
-    isKept: states.length > 0,
+    isKept: status.budgets.some((each) => each.name === "state" && each.usedBytes > 0),
   });
   leaders.refresh({further: others.filter(({kind}) => LEADERS.includes(kind))});
   roles.refresh();
-  if (sight === "keys") {
+  if (sight === "names") {
+    locks.withhold(askForToken("Locks are shown only with a token."));
+  } else {
     locks.refresh();
   }
-  sessions.refresh({isKept: status.budgets.some((each) => each.name === "clients" && isNotable(each))});
+  if (sight === "prefixes") {
+    sessions.withhold(askForToken("Clients are shown only with a token that may read all names.", true));
+  } else {
+    sessions.refresh({isKept: status.budgets.some((each) => each.name === "clients" && isNotable(each))});
+  }
 }

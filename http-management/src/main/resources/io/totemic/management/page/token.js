@@ -3,10 +3,7 @@
 import {byId, setText} from "./dom.js";
 
 const KEY = "totemic-token";
-const HIDDEN = {
-  ring: "Maps, queues, locks and clients are shown only with a token.",
-  names: "Locks are shown only with a token.",
-};
+export const NOTHING_SHOWN = "Maps, queues, locks and clients are shown only with a token.";
 
 /** The headers that send the token, if there is one. */
 export function authorization() {
@@ -14,14 +11,15 @@ export function authorization() {
   return token === null ? {} : {Authorization: `Bearer ${token}`};
 }
 
-/** Asks for a token, unless the page sees everything that its token allows. */
-export function drawToken(sight) {
-  byId("access").hidden = !(sight in HIDDEN);
+/** Shows the form for a token with that reason, and returns it. `isKnown` says that the node has taken the last one. */
+export function askForToken(reason, isKnown = false) {
+  byId("access").hidden = false;
   // The token would cross the network in the clear.
   byId("token-fields").hidden = !isSecureContext;
-  const wrong = sessionStorage.getItem(KEY) === null ? "" : "The node does not know this token. ";
+  const wrong = isKnown || sessionStorage.getItem(KEY) === null ? "" : "The node does not know this token. ";
   const hint = isSecureContext ? "" : " Open this page over HTTPS, or on the host of the node.";
-  setText(byId("withheld"), sight in HIDDEN ? wrong + HIDDEN[sight] + hint : "");
+  setText(byId("withheld"), wrong + reason + hint);
+  return byId("access");
 }
 
 byId("access").addEventListener("submit", (event) => {

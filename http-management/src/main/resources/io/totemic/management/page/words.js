@@ -1,24 +1,33 @@
 // Numbers and times as people read them.
 
-const TIME = new Intl.DateTimeFormat(undefined, {
-  hour: "2-digit",
-  minute: "2-digit",
-  second: "2-digit",
-  hourCycle: "h23",
-});
-const DAY = new Intl.DateTimeFormat(undefined, {
-  day: "numeric",
-  month: "short",
-  hour: "2-digit",
-  minute: "2-digit",
-  hourCycle: "h23",
-});
 const COMPACT = new Intl.NumberFormat("en", {notation: "compact", maximumSignificantDigits: 3});
+
+/** The clock of the node, and the formats of its time zone. */
+let clock = null;
+
+/** All times are those of the node, because its sentences and its log have them. */
+export function setClock(atMs, timeZone) {
+  const format = (parts) => new Intl.DateTimeFormat("en-GB", {...parts, hourCycle: "h23", timeZone});
+  const minutes = {hour: "2-digit", minute: "2-digit"};
+  if (clock?.timeZone !== timeZone) {
+    clock = {
+      timeZone,
+      date: format({}),
+      today: format({...minutes, second: "2-digit"}),
+      earlier: format({...minutes, day: "numeric", month: "short"}),
+    };
+  }
+  clock.atMs = atMs;
+}
+
+/** The time of the node at its last picture. */
+export function nowMs() {
+  return clock.atMs;
+}
 
 /** The time of day, or the day as well if it was not today. */
 export function at(ms) {
-  const time = new Date(ms);
-  return (time.toDateString() === new Date().toDateString() ? TIME : DAY).format(time);
+  return (clock.date.format(ms) === clock.date.format(clock.atMs) ? clock.today : clock.earlier).format(ms);
 }
 
 /** A length of time, for example "3 h 12 min". */

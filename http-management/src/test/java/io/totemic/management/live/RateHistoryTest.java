@@ -6,6 +6,7 @@ package io.totemic.management.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.calls.Outcome;
 import io.totemic.journal.JournalProbe;
 import io.totemic.journal.NodeJournal;
 import io.totemic.journal.ServiceMeter;
@@ -14,6 +15,7 @@ import io.totemic.protocol.RingId;
 import io.totemic.protocol.SteadyClock;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.RegularMessage;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -70,13 +72,39 @@ final class RateHistoryTest {
     void shouldShowTheServiceWithoutTheWaitsOfHeartbeats() {
         final ServiceMeter service = journal.host().service();
         history.measure(1_000, 0);
-        service.onCall("get", ServiceMeter.Outcome.DONE, 2_000_000, false);
-        service.onCall("heartbeat", ServiceMeter.Outcome.UNAVAILABLE, 1_000_000_000, true);
+        service.onCall("get", Outcome.DONE, 2_000_000, false);
+        service.onCall("heartbeat", Outcome.UNAVAILABLE, 1_000_000_000, true);
         service.onRefused(401);
         service.onRefused(421);
         service.onHandshake(ServiceMeter.Handshake.OVERDUE, 0);
         history.measure(2_000, 1_000_000_000);
 
-        assertThat(history.latest().service()).isEqualTo(new ServiceSample(2, 1, 1, 1_750L, 1_995L, 0, 1, null, null));
+        assertThat(history.latest().service())
+                .isEqualTo(new ServiceSample(
+                        2,
+                        1,
+                        1,
+                        Map.of("done", 1L, "unavailable", 1L),
+                        1,
+                        1,
+                        1_750L,
+                        1_995L,
+                        Map.of(),
+                        null,
+                        null,
+                        0,
+                        1,
+                        null,
+                        null));
+    }
+
+    @Test
+    void shouldKeepASingleRefusalInASampleThatIsLate() {
+        history.measure(1_000, 0);
+        journal.host().service().onCall("put", Outcome.REFUSED, 1, false);
+        history.measure(6_000, 5 * SECOND_NS);
+
+        assertThat(history.latest().service().outcomes()).isEqualTo(Map.of("refused", 1L));
+        assertThat(history.latest().service().refusals()).isEqualTo(1);
     }
 }

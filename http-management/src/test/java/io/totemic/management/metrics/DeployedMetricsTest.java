@@ -16,6 +16,7 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.totemic.ClusterView;
 import io.totemic.Replicas;
 import io.totemic.budget.BudgetUse;
+import io.totemic.calls.Outcome;
 import io.totemic.journal.JournalProbe;
 import io.totemic.journal.NodeJournal;
 import io.totemic.journal.ServiceMeter;
@@ -98,10 +99,11 @@ final class DeployedMetricsTest {
                         .build());
 
         try (MetricsText text = new MetricsText()) {
-            assertThat(text.write(metrics(), true, "").bytes())
+            assertThat(text.write(metrics(), true, MetricsText.Format.PLAIN).bytes())
                     .asString(StandardCharsets.UTF_8)
                     .contains("totemic_ring_sequencer 0.0");
-            assertThat(text.write(metrics(journal), true, "").bytes())
+            assertThat(text.write(metrics(journal), true, MetricsText.Format.PLAIN)
+                            .bytes())
                     .asString(StandardCharsets.UTF_8)
                     .contains("totemic_ring_sequencer 3.0");
         }
@@ -142,7 +144,8 @@ final class DeployedMetricsTest {
 
         try (MetricsText text = new MetricsText()) {
             final Path page = Files.write(
-                    folder.resolve("metrics"), text.write(metrics(), true, "").bytes());
+                    folder.resolve("metrics"),
+                    text.write(metrics(), true, MetricsText.Format.PLAIN).bytes());
             assertThat(promtool(page, "check", "metrics")).isEmpty();
         }
     }
@@ -203,7 +206,8 @@ final class DeployedMetricsTest {
     private static List<MetricSnapshot> metrics(final NodeJournal journal) {
         final ClusterView view = PlayedNode.view();
         final ServiceMeter service = journal.host().service();
-        service.onCall("get", ServiceMeter.Outcome.DONE, 1_000, false);
+        service.onCall("get", Outcome.DONE, 1_000, false);
+        service.local().onLeasedRead();
         service.readTokensFrom(() -> List.of(new ServiceMeter.TokenUse(1, "billing", 1_000)));
         return NodeMetrics.of(
                 new MetricSources(

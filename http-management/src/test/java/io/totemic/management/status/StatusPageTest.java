@@ -178,7 +178,7 @@ final class StatusPageTest {
 
     @Test
     void shouldNameWhoIsAbsentForHowLong() {
-        presence.put(THREE, new JournalPage.Presence(false, NOW_MS - 4 * MINUTE_MS));
+        presence.put(THREE, new JournalPage.Presence(false, NOW_MS - 4 * MINUTE_MS, false));
         final StatusView view =
                 view(NodeSet.of(ONE, TWO), QuorumVerdict.State.QUORATE, QuorumExplanation.Rule.MAJORITY);
 
@@ -189,7 +189,7 @@ final class StatusPageTest {
     @Test
     void shouldSaySinceWhenANodeAloneHasNoQuorum() {
         quorum = entry(NOW_MS - 4 * MINUTE_MS, new NodeEvent.QuorumChanged(false, "1 of 3"));
-        presence.put(TWO, new JournalPage.Presence(false, NOW_MS - 4 * MINUTE_MS));
+        presence.put(TWO, new JournalPage.Presence(false, NOW_MS - 4 * MINUTE_MS, false));
         final StatusView view =
                 view(NodeSet.of(ONE), QuorumVerdict.State.NOT_QUORATE, QuorumExplanation.Rule.BELOW_QUORUM);
 
@@ -216,8 +216,8 @@ final class StatusPageTest {
 
     @Test
     void shouldFitOnATerminalWithEverythingThatMatters() {
-        ALL.forEach(node -> presence.put(node, new JournalPage.Presence(true, NOW_MS - 200 * MINUTE_MS)));
-        presence.put(THREE, new JournalPage.Presence(false, NOW_MS - 4 * MINUTE_MS));
+        ALL.forEach(node -> presence.put(node, new JournalPage.Presence(true, NOW_MS - 200 * MINUTE_MS, true)));
+        presence.put(THREE, new JournalPage.Presence(false, NOW_MS - 4 * MINUTE_MS, false));
         quorum = entry(NOW_MS - 200 * MINUTE_MS, new NodeEvent.QuorumChanged(true, "3 of 3"));
         events.add(entry(
                 NOW_MS - 4 * MINUTE_MS,

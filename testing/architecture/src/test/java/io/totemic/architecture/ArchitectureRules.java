@@ -145,7 +145,7 @@ final class ArchitectureRules {
         arrows.put("calls", List.of(API, "memory"));
         arrows.put("storage", with(ring, "quorum", "memory", "migration"));
         arrows.put("discovery", ring);
-        arrows.put("journal", with(ring, "memory"));
+        arrows.put("journal", with(ring, "memory", "calls"));
         arrows.put("settings", with(protocols, "aeron"));
         arrows.put("spi", upToApi);
         arrows.put("node", with(upToApi, "aeron", "discovery"));

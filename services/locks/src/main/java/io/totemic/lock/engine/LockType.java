@@ -6,6 +6,7 @@ package io.totemic.lock.engine;
 
 import io.totemic.NamePrefix;
 import io.totemic.TotemicNode;
+import io.totemic.calls.LocalCalls;
 import io.totemic.calls.ReplicaDispatcher;
 import io.totemic.lock.Candidate;
 import io.totemic.lock.LockEngine;
@@ -46,7 +47,10 @@ public final class LockType implements StateType, LockEngine {
     /** Runs a table that nobody else on this node can find. */
     public static TableCalls spawn(final TotemicNode node, final Behavior<LockTable.Command> table) {
         return new TableCalls(
-                node.services().spawn(table, "totemic-locks", ReplicaDispatcher.PROPS), () -> {}, NamePrefix.NONE);
+                node.services().spawn(table, "totemic-locks", ReplicaDispatcher.PROPS),
+                () -> {},
+                NamePrefix.NONE,
+                LocalCalls.UNSEEN);
     }
 
     @Override
@@ -56,12 +60,13 @@ public final class LockType implements StateType, LockEngine {
         final NamePrefix keys = LockEngine.prefixOfKeys(node, name);
         final Runnable onClose = services.registry().expect(group);
         final var table = services.spawn(table(node, name, Optional.empty()), "totemic-locks", ReplicaDispatcher.PROPS);
-        return services.openStates().open(group, false, () -> new TableCalls(table, onClose, keys));
+        return services.openStates()
+                .open(group, false, () -> new TableCalls(table, onClose, keys, services.localCalls()));
     }
 
     /** The methods of a table for an actor of {@link #table}, so that histories can call one table in both ways. */
     public static Locks handleOf(final ActorRef<LockTable.Command> table) {
-        return new Locks(new TableCalls(table, () -> {}, NamePrefix.NONE), NamePrefix.NONE, false);
+        return new Locks(new TableCalls(table, () -> {}, NamePrefix.NONE, LocalCalls.UNSEEN), NamePrefix.NONE, false);
     }
 
     @Override

@@ -6,6 +6,9 @@ package io.totemic.lock.engine;
 
 import io.totemic.NamePrefix;
 import io.totemic.async.Grant;
+import io.totemic.async.Reply;
+import io.totemic.calls.LocalCalls;
+import io.totemic.calls.Outcome;
 import io.totemic.calls.PendingCalls;
 import io.totemic.calls.ServiceEnd;
 import io.totemic.lock.Leader;
@@ -34,6 +37,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -60,8 +64,14 @@ public final class TableCalls implements LockEngine.Table, OpenState {
     private final AtomicBoolean hasTableEnded = new AtomicBoolean();
     private final Runnable onClose;
     private final NamePrefix keys;
+    private final LocalCalls meter;
 
-    TableCalls(final ActorRef<LockTable.Command> table, final Runnable onClose, final NamePrefix keys) {
+    TableCalls(
+            final ActorRef<LockTable.Command> table,
+            final Runnable onClose,
+            final NamePrefix keys,
+            final LocalCalls meter) {
+        this.meter = meter;
         this.table = table;
         this.keys = keys;
         this.onClose = onClose;
@@ -77,16 +87,30 @@ public final class TableCalls implements LockEngine.Table, OpenState {
             }
         });
         final Origin origin = isPunctual ? Origin.PEKKO_LEASE : Origin.APPLICATION;
-        return calls.call(grant, 0, TableCalls::unanswered, sender(key, mode, timeout, origin, caller -> {}));
+        return counted(
+                () -> calls.call(grant, 0, TableCalls::unanswered, sender(key, mode, timeout, origin, caller -> {})));
     }
 
     @Override
     public CompletableFuture<Attempt> acquireBlocking(final String key, final Mode mode, final Duration timeout) {
-        return acquireUnlimited(sender(key, mode, timeout, Origin.APPLICATION, caller -> {}));
+        return counted(() -> acquireUnlimited(sender(key, mode, timeout, Origin.APPLICATION, caller -> {})));
+    }
+
+    private Reply<Attempt> counted(final Supplier<Reply<Attempt>> request) {
+        return meter.send(
+                LocalCalls.Kind.LOCK_ACQUIRE,
+                request,
+                attempt -> attempt instanceof Locks.NotHeld refused
+                        ? switch (refused.reason()) {
+                            case BUSY -> Outcome.UNMET;
+                            case NOT_SERVING -> Outcome.UNAVAILABLE;
+                            case FULL -> Outcome.FULL;
+                        }
+                        : Outcome.DONE);
     }
 
     /** The table itself completes the future. */
-    CompletableFuture<Attempt> acquireUnlimited(final Consumer<PendingCalls.Call<Attempt>> sender) {
+    Reply<Attempt> acquireUnlimited(final Consumer<PendingCalls.Call<Attempt>> sender) {
         return calls.callBlockingWithoutLimit(TableCalls::unanswered, sender);
     }
 

@@ -7,6 +7,7 @@ package io.totemic.map.engine;
 import io.totemic.async.Deadline;
 import io.totemic.async.PendingWrite;
 import io.totemic.async.Reply;
+import io.totemic.calls.LocalCalls;
 import io.totemic.calls.PendingCalls;
 import io.totemic.map.BlockingCall;
 import io.totemic.map.Decision;
@@ -81,7 +82,11 @@ final class LocalCall<K, V> implements BlockingCall<K, V> {
 
     private Snapshot<K, V> read() {
         final Snapshot<K, V> leased = calls.leased();
-        return leased == null ? read(false) : leased;
+        if (leased == null) {
+            return read(false);
+        }
+        calls.meter().onLeasedRead();
+        return leased;
     }
 
     @Override
@@ -90,19 +95,28 @@ final class LocalCall<K, V> implements BlockingCall<K, V> {
     }
 
     private Snapshot<K, V> read(final boolean isOrdered) {
-        return MapCalls.orThrow(await(this.<ReplicatedMap.ReadReply<K, V>>send(
-                0,
-                Reason.NOT_READY,
-                (call, interest) -> new CallRead<>(isOrdered, interest, reply -> call.answer(() -> reply)))));
+        return calls.meter()
+                .await(
+                        LocalCalls.Kind.MAP_READ,
+                        () -> MapCalls.orThrow(await(this.<ReplicatedMap.ReadReply<K, V>>send(
+                                0,
+                                Reason.NOT_READY,
+                                (call, interest) ->
+                                        new CallRead<>(isOrdered, interest, reply -> call.answer(() -> reply))))));
     }
 
     @Override
     public MapResult write(final EncodedWrites writes) {
-        return await(send(writes)).orThrow();
+        return calls.meter()
+                .await(LocalCalls.Kind.MAP_WRITE, () -> await(send(writes)).orThrow());
     }
 
     @Override
     public List<MapResult> writeEach(final List<EncodedWrites> all) {
+        return calls.meter().await(LocalCalls.Kind.MAP_WRITE, () -> awaitEach(all));
+    }
+
+    private List<MapResult> awaitEach(final List<EncodedWrites> all) {
         final List<Sent<WriteOutcome>> sent = new ArrayList<>();
         try {
             all.forEach(writes -> sent.add(send(writes)));
@@ -130,6 +144,10 @@ final class LocalCall<K, V> implements BlockingCall<K, V> {
     }
 
     <T> T transact(final Work<T> work) {
+        return calls.meter().await(MapCalls.kindOf(work), () -> run(work));
+    }
+
+    private <T> T run(final Work<T> work) {
         final BlockingQueue<Runnable> steps = new LinkedBlockingQueue<>();
         final Sent<T> sent = sendWrite(0, (call, interest) -> {
             final FunctionCall<T> function = new FunctionCall<>(work, Optional.of(steps::add), new LocalCaller<>(call));

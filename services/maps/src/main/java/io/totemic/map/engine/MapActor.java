@@ -328,8 +328,13 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
     /** The transactions of actors go through a handle too, which bounds them and has threads for their functions. */
     private <T> void transact(final ReplicatedMap.Transact<K, V, T> call) {
         if (ofActors == null) {
-            final MapCalls<K, V> handle =
-                    new MapCalls<>(getContext().getSelf(), Optional.empty(), codec, timeout, (closed, isFirst) -> {});
+            final MapCalls<K, V> handle = new MapCalls<>(
+                    getContext().getSelf(),
+                    Optional.empty(),
+                    codec,
+                    timeout,
+                    services.localCalls(),
+                    (closed, isFirst) -> {});
             attach(handle);
             ofActors = new TypedMap<>(name, handle, services.activities(), services.prefix());
         }

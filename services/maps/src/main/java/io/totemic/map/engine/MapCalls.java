@@ -7,6 +7,7 @@ package io.totemic.map.engine;
 import io.totemic.async.OpenTerms;
 import io.totemic.async.PendingWrite;
 import io.totemic.async.Reply;
+import io.totemic.calls.LocalCalls;
 import io.totemic.calls.PendingCalls;
 import io.totemic.calls.ServiceEnd;
 import io.totemic.map.BlockingCall;
@@ -60,6 +61,7 @@ final class MapCalls<K, V> implements MapEngine.LocalStore<K, V> {
     private final ActorRef<ReplicatedMap.Command<K, V>> actor;
     private final PendingCalls pending = new PendingCalls();
     private final Closer closer;
+    private final LocalCalls meter;
     private final Listeners<K, V> listeners = new Listeners<>(pending);
     private volatile Duration timeout;
     private volatile long storedLimitBytes;
@@ -85,7 +87,9 @@ final class MapCalls<K, V> implements MapEngine.LocalStore<K, V> {
             final Optional<OpenTerms> locks,
             final EntryCodec<K, V> codec,
             final Duration timeout,
+            final LocalCalls meter,
             final Closer closer) {
+        this.meter = meter;
         this.closer = closer;
         this.actor = actor;
         this.codec = codec;
@@ -100,12 +104,13 @@ final class MapCalls<K, V> implements MapEngine.LocalStore<K, V> {
             final EntryCodec<K, V> codec,
             final Duration timeout,
             final Runnable onClose) {
-        final MapCalls<K, V> calls = new MapCalls<>(actor, locks, codec, timeout, (handle, isFirst) -> {
-            if (isFirst) {
-                actor.tell(new MapSignal.Close<>());
-            }
-            onClose.run();
-        });
+        final MapCalls<K, V> calls =
+                new MapCalls<>(actor, locks, codec, timeout, LocalCalls.UNSEEN, (handle, isFirst) -> {
+                    if (isFirst) {
+                        actor.tell(new MapSignal.Close<>());
+                    }
+                    onClose.run();
+                });
         calls.pending.connect(actor, new MapSignal.Attach<>(calls), STOPPED);
         return calls;
     }
@@ -214,6 +219,10 @@ final class MapCalls<K, V> implements MapEngine.LocalStore<K, V> {
         return pending.isRefusing() ? suspended(listeners.latest()) : listeners.latest();
     }
 
+    LocalCalls meter() {
+        return meter;
+    }
+
     PendingCalls pending() {
         return pending;
     }
@@ -279,12 +288,15 @@ final class MapCalls<K, V> implements MapEngine.LocalStore<K, V> {
     private <T> Reply<T> read(final Function<Snapshot<K, V>, T> result) {
         final Snapshot<K, V> map = leased();
         if (map == null) {
-            return pending.call(
-                    0,
-                    PendingCalls.notDone(Reason.NOT_READY),
-                    call -> actor.tell(new MapSignal.CallRead<>(
-                            false, call.reply(), reply -> call.answer(() -> result.apply(orThrow(reply))))));
+            return meter.send(
+                    LocalCalls.Kind.MAP_READ,
+                    () -> pending.call(
+                            0,
+                            PendingCalls.notDone(Reason.NOT_READY),
+                            call -> actor.tell(new MapSignal.CallRead<>(
+                                    false, call.reply(), reply -> call.answer(() -> result.apply(orThrow(reply)))))));
         }
+        meter.onLeasedRead();
         final Reply<T> reply = new Reply<>();
         try {
             reply.deliver(result.apply(map));
@@ -308,27 +320,35 @@ final class MapCalls<K, V> implements MapEngine.LocalStore<K, V> {
         encoded.ifPresent(known -> onWrite(known.changes()));
         final Optional<PendingWrite> write =
                 encoded.flatMap(known -> locks.map(held -> Refusals.beginWrite(held, known)));
-        return pending.write(
-                write.orElse(PendingWrite.UNGUARDED),
-                encoded.map(EncodedWrites::bytes).orElse(0L),
-                call -> actor.tell(new MapSignal.CallWrite<>(
-                        writes,
-                        MapSignal.Writer.FUTURE,
-                        write.map(PendingWrite::scope),
-                        call.reply(),
-                        outcome -> call.answer(() -> result.apply(outcome.orThrow())))));
+        return meter.send(
+                LocalCalls.Kind.MAP_WRITE,
+                () -> pending.write(
+                        write.orElse(PendingWrite.UNGUARDED),
+                        encoded.map(EncodedWrites::bytes).orElse(0L),
+                        call -> actor.tell(new MapSignal.CallWrite<>(
+                                writes,
+                                MapSignal.Writer.FUTURE,
+                                write.map(PendingWrite::scope),
+                                call.reply(),
+                                outcome -> call.answer(() -> result.apply(outcome.orThrow()))))));
     }
 
     @Override
     public <T> Reply<T> transact(final Work<T> work) {
         final Optional<PendingWrite> write = locks.map(held -> Refusals.beginWrite(held, false));
-        return pending.write(
-                write.orElse(PendingWrite.UNGUARDED),
-                0,
-                call -> actor.tell(new MapSignal.CallUpdate<>(
-                        write.map(PendingWrite::scope),
-                        call.reply(),
-                        new FunctionCall<>(counted(work, call), Optional.empty(), new LocalCaller<>(call)))));
+        return meter.send(
+                kindOf(work),
+                () -> pending.write(
+                        write.orElse(PendingWrite.UNGUARDED),
+                        0,
+                        call -> actor.tell(new MapSignal.CallUpdate<>(
+                                write.map(PendingWrite::scope),
+                                call.reply(),
+                                new FunctionCall<>(counted(work, call), Optional.empty(), new LocalCaller<>(call))))));
+    }
+
+    static LocalCalls.Kind kindOf(final Work<?> work) {
+        return work.key().isPresent() ? LocalCalls.Kind.MAP_UPDATE : LocalCalls.Kind.TRANSACTION;
     }
 
     /** The result of a function counts towards the limits as the value of a put does. */

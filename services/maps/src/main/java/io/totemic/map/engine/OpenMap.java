@@ -6,6 +6,7 @@ package io.totemic.map.engine;
 
 import io.totemic.TotemicNode;
 import io.totemic.async.OpenTerms;
+import io.totemic.calls.LocalCalls;
 import io.totemic.calls.ReplicaDispatcher;
 import io.totemic.map.EntryCodec;
 import io.totemic.map.MapEngine;
@@ -32,6 +33,7 @@ final class OpenMap implements OpenState {
 
     private final MapEngine.Choices<?, ?> settings;
     private final ActorRef<?> actor;
+    private final LocalCalls meter;
     private final MapCalls<?, ?> calls;
     private final Set<MapCalls<?, ?>> handles = ConcurrentHashMap.newKeySet();
 
@@ -47,6 +49,7 @@ final class OpenMap implements OpenState {
                 MapActor.create(node, name, settings, kept, () -> () -> {}), "totemic-map", ReplicaDispatcher.PROPS);
         this.settings = settings;
         actor = spawned;
+        meter = services.localCalls();
         types = kept.isPresent() ? null : settings.codec();
         final Optional<OpenTerms> locks = Optional.of(services.resources().terms());
         calls = MapCalls.owning(spawned, locks, settings.codec(), settings.timeout(), () -> {
@@ -74,7 +77,12 @@ final class OpenMap implements OpenState {
             typed.tell(new MapSignal.Typed<>(codec));
         }
         final MapCalls<K, V> handle = new MapCalls<>(
-                typed, calls.terms(), codec, settings.timeout(), (closed, isFirst) -> release(use, closed, isFirst));
+                typed,
+                calls.terms(),
+                codec,
+                settings.timeout(),
+                meter,
+                (closed, isFirst) -> release(use, closed, isFirst));
         handles.add(handle);
         handle.whenStopped().thenRun(() -> handles.remove(handle));
         typed.tell(new MapSignal.Attach<>(handle));

@@ -82,6 +82,7 @@ public final class ProxyQueue implements QueueStore, Recipient {
     private final ReplicatedService<QueueState, QueueCommand, QueueResult> replica;
     private final ActorRef<QueueSignal> actor;
     private final Semaphore consumers = new Semaphore(CONSUMERS_MAX);
+    private final LastMinute lastMinute = new LastMinute(System::nanoTime);
     private final AtomicLong lastConsumer = new AtomicLong();
 
     /** Keeps at most one {@code Review} in the mailbox, and none before the actor exists. */
@@ -103,7 +104,7 @@ public final class ProxyQueue implements QueueStore, Recipient {
         replica = new ReplicatedService<>(
                 node,
                 ReplicatedType.of(group, machine, codecs, QueueCodecs.RESULTS, settings.timeout()),
-                this::onChange);
+                this::onObserved);
         actor = services.spawn(
                 QueueActor.create(node, KIND.nameOf(group), replica, clock, machine.longRuns(), isReviewDue),
                 "totemic-queue",
@@ -124,6 +125,25 @@ public final class ProxyQueue implements QueueStore, Recipient {
     /** Operators see the jobs as this codec decodes them. */
     void showWith(final PayloadCodec<?> codec) {
         machine.values().decodeWith(codec);
+    }
+
+    private void onObserved() {
+        // The replica may report a state before the field is set.
+        Optional.ofNullable(replica)
+                .flatMap(ReplicatedService::latest)
+                .map(Observation::view)
+                .ifPresent(view -> {
+                    if (view.isServing()) {
+                        lastMinute.onServing(view.state().tally());
+                    } else {
+                        lastMinute.onPaused();
+                    }
+                });
+        onChange();
+    }
+
+    Map<String, Long> countsOfLastMinute() {
+        return lastMinute.counts();
     }
 
     private void onChange() {

@@ -4,6 +4,7 @@
  */
 package io.totemic.queue.engine;
 
+import io.totemic.calls.LocalCalls;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
 import io.totemic.map.Refusals;
@@ -28,10 +29,12 @@ final class QueueHandle implements QueueStore {
 
     private final OpenStates.Use<ProxyQueue> use;
     private final ProxyQueue queue;
+    private final LocalCalls meter;
     private final Set<Subscription> consumers = new LinkedHashSet<>();
     private volatile boolean isClosed;
 
-    QueueHandle(final OpenStates.Use<ProxyQueue> use) {
+    QueueHandle(final OpenStates.Use<ProxyQueue> use, final LocalCalls meter) {
+        this.meter = meter;
         this.use = use;
         queue = use.state();
     }
@@ -50,32 +53,35 @@ final class QueueHandle implements QueueStore {
 
     @Override
     public CompletionStage<Placed> put(final NewJob job) {
-        return call(open -> open.put(job));
+        // A schedule may wait for its queue for any length of time.
+        return job.schedule() == null
+                ? meter.follow(LocalCalls.Kind.QUEUE_PUT, () -> call(open -> open.put(job)))
+                : call(open -> open.put(job));
     }
 
     @Override
     public CompletionStage<Boolean> cancel(final String id) {
-        return call(open -> open.cancel(id));
+        return meter.follow(LocalCalls.Kind.QUEUE_CANCEL, () -> call(open -> open.cancel(id)));
     }
 
     @Override
     public CompletionStage<Boolean> retry(final String id) {
-        return call(open -> open.retry(id));
+        return meter.follow(LocalCalls.Kind.QUEUE_RETRY, () -> call(open -> open.retry(id)));
     }
 
     @Override
     public Placed putAndWait(final NewJob job) {
-        return open().putAndWait(job);
+        return meter.await(LocalCalls.Kind.QUEUE_PUT, () -> open().putAndWait(job));
     }
 
     @Override
     public boolean cancelAndWait(final String id) {
-        return open().cancelAndWait(id);
+        return meter.await(LocalCalls.Kind.QUEUE_CANCEL, () -> open().cancelAndWait(id));
     }
 
     @Override
     public boolean retryAndWait(final String id) {
-        return open().retryAndWait(id);
+        return meter.await(LocalCalls.Kind.QUEUE_RETRY, () -> open().retryAndWait(id));
     }
 
     @Override

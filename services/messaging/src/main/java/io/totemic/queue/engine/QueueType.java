@@ -13,6 +13,7 @@ import io.totemic.queue.QueueSettings;
 import io.totemic.queue.QueueStore;
 import io.totemic.replicated.StateKind;
 import io.totemic.spi.ClientRequests;
+import io.totemic.spi.Content;
 import io.totemic.spi.NodeServices;
 import io.totemic.spi.OpenState;
 import io.totemic.spi.OpenStates;
@@ -42,7 +43,7 @@ public final class QueueType implements StateType, QueueEngine {
                         open -> open.fits(choices),
                         () -> new ProxyQueue(node, group, choices)));
         use.state().showWith(choices.codec());
-        return new QueueHandle(use);
+        return new QueueHandle(use, NodeServices.of(node).localCalls());
     }
 
     @Override
@@ -55,6 +56,15 @@ public final class QueueType implements StateType, QueueEngine {
         final String group = QueueStore.KIND.checkedGroupOf(name);
         final Choices<?> any = QueueSettings.of(PayloadCodec.BYTES).on(node);
         return NodeServices.of(node).openStates().open(group, true, () -> new ProxyQueue(node, group, any));
+    }
+
+    @Override
+    public Content inspect(final String group, final Content ofReplica, final OpenStates open) {
+        return ofReplica instanceof Content.Lists content
+                ? content.with(open.find(group, ProxyQueue.class)
+                        .map(ProxyQueue::countsOfLastMinute)
+                        .orElse(Map.of()))
+                : ofReplica;
     }
 
     @Override

@@ -46,6 +46,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.apache.pekko.Done;
 import org.slf4j.Logger;
 
@@ -60,6 +62,7 @@ public final class ProxyTopic implements TopicStore, Recipient {
     private final ShownValues values = new ShownValues();
     private final StateLimits wanted;
     private final List<Runnable> followers = new CopyOnWriteArrayList<>();
+    private final List<Supplier<List<Place>>> subscribers = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Void> hasServed = new CompletableFuture<>();
     private final AtomicBoolean isWakeDue = new AtomicBoolean();
     private final ReplicatedService<TopicState, TopicCommand, TopicResult> replica;
@@ -328,6 +331,23 @@ public final class ProxyTopic implements TopicStore, Recipient {
     public Subscription follow(final Runnable onChanged) {
         followers.add(onChanged);
         return () -> followers.remove(onChanged);
+    }
+
+    @Override
+    public Subscription showSubscribers(final Supplier<List<Place>> places) {
+        subscribers.add(places);
+        return () -> subscribers.remove(places);
+    }
+
+    /** For each subscriber of the application, the retained events that it has still to pass. */
+    IntStream lags() {
+        final TopicState state = served;
+        return state == null
+                ? IntStream.empty()
+                : subscribers.stream()
+                        .flatMap(places -> places.get().stream())
+                        .mapToInt(place ->
+                                state.log().events().tailMap(place, false).size());
     }
 
     @Override

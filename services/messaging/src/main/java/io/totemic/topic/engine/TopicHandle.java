@@ -4,6 +4,7 @@
  */
 package io.totemic.topic.engine;
 
+import io.totemic.calls.LocalCalls;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
 import io.totemic.map.Refusals;
@@ -23,6 +24,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.Done;
 
 /**
@@ -34,10 +36,12 @@ final class TopicHandle implements TopicStore {
 
     private final OpenStates.Use<ProxyTopic> use;
     private final ProxyTopic topic;
+    private final LocalCalls meter;
     private final List<Runnable> followers = new CopyOnWriteArrayList<>();
     private volatile boolean isClosed;
 
-    TopicHandle(final OpenStates.Use<ProxyTopic> use) {
+    TopicHandle(final OpenStates.Use<ProxyTopic> use, final LocalCalls meter) {
+        this.meter = meter;
         this.use = use;
         topic = use.state();
     }
@@ -56,12 +60,12 @@ final class TopicHandle implements TopicStore {
 
     @Override
     public CompletionStage<Place> publish(final Bytes key, final Bytes value) {
-        return call(open -> open.publish(key, value));
+        return meter.follow(LocalCalls.Kind.TOPIC_PUBLISH, () -> call(open -> open.publish(key, value)));
     }
 
     @Override
     public Place publishAndWait(final Bytes key, final Bytes value) {
-        return open().publishAndWait(key, value);
+        return meter.await(LocalCalls.Kind.TOPIC_PUBLISH, () -> open().publishAndWait(key, value));
     }
 
     @Override
@@ -92,6 +96,11 @@ final class TopicHandle implements TopicStore {
             followers.remove(onChanged);
             following.close();
         };
+    }
+
+    @Override
+    public Subscription showSubscribers(final Supplier<List<Place>> places) {
+        return topic.showSubscribers(places);
     }
 
     @Override

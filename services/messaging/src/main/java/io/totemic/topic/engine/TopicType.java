@@ -9,6 +9,7 @@ import io.totemic.TotemicNode;
 import io.totemic.calls.SchedulerClock;
 import io.totemic.replicated.StateKind;
 import io.totemic.spi.ClientRequests;
+import io.totemic.spi.Content;
 import io.totemic.spi.NodeServices;
 import io.totemic.spi.OpenState;
 import io.totemic.spi.OpenStates;
@@ -17,8 +18,12 @@ import io.totemic.topic.ReplicatedTopic;
 import io.totemic.topic.TopicEngine;
 import io.totemic.topic.TopicSettings;
 import io.totemic.topic.TopicStore;
+import java.util.IntSummaryStatistics;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** Topics, as the rest of a node knows them. */
 public final class TopicType implements StateType, TopicEngine {
@@ -39,7 +44,7 @@ public final class TopicType implements StateType, TopicEngine {
                         open -> open.fits(choices),
                         () -> new ProxyTopic(node, group, choices)));
         use.state().showWith(choices.codec());
-        final TopicHandle handle = new TopicHandle(use);
+        final TopicHandle handle = new TopicHandle(use, NodeServices.of(node).localCalls());
         return new ReplicatedTopic<>(
                 name, handle, choices.codec(), handle::whenOver, node.services().activities());
     }
@@ -58,13 +63,35 @@ public final class TopicType implements StateType, TopicEngine {
     }
 
     @Override
+    public Content inspect(final String group, final Content ofReplica, final OpenStates open) {
+        final IntSummaryStatistics lags = open.find(group, ProxyTopic.class)
+                .map(ProxyTopic::lags)
+                .orElseGet(IntStream::empty)
+                .summaryStatistics();
+        return lags.getCount() > 0 && ofReplica instanceof Content.Lists content
+                ? content.with(new TreeMap<>(Map.of("subscribers", lags.getCount(), "lag", (long) lags.getMax())))
+                : ofReplica;
+    }
+
+    @Override
     public List<String> lists() {
         return List.of(EVENTS);
     }
 
     @Override
     public List<Metric> metrics() {
-        return List.of(new Metric("topic_removed_events", true, "Events that a topic no longer retains.", "removed"));
+        return List.of(
+                new Metric("topic_removed_events", true, "Events that a topic no longer retains.", "removed"),
+                new Metric(
+                        "topic_subscribers",
+                        false,
+                        "Subscribers that the application on this node has.",
+                        "subscribers"),
+                new Metric(
+                        "topic_subscriber_lag_events",
+                        false,
+                        "Retained events that the slowest of those subscribers has still to pass.",
+                        "lag"));
     }
 
     @Override

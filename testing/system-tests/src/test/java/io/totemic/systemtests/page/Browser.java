@@ -20,6 +20,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.stream.Stream;
 import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.WindowType;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
@@ -38,6 +40,7 @@ final class Browser implements AutoCloseable {
 
     private final ObjectMapper json = new ObjectMapper();
     private final ChromeDriver driver;
+    private final String firstTab;
 
     /** The driver of this host's browser, so that Selenium downloads none; empty if none is installed. */
     static Optional<String> program() {
@@ -68,6 +71,7 @@ final class Browser implements AutoCloseable {
                         .usingDriverExecutable(new File(program))
                         .build(),
                 new ChromeOptions().addArguments(command));
+        firstTab = driver.getWindowHandle();
     }
 
     private JsonNode call(final String method, final Map<String, Object> parameters) {
@@ -82,6 +86,36 @@ final class Browser implements AutoCloseable {
 
     void open(final String url) throws Exception {
         driver.get(url);
+    }
+
+    /** Opens a further tab, which hides this one. */
+    void openTab(final String url) {
+        driver.switchTo().newWindow(WindowType.TAB).get(url);
+    }
+
+    /** Closes all tabs but the first, which is then shown again. */
+    void backToFirstTab() {
+        for (final String tab : driver.getWindowHandles()) {
+            if (!tab.equals(firstTab)) {
+                driver.switchTo().window(tab).close();
+            }
+        }
+        driver.switchTo().window(firstTab);
+    }
+
+    void moveTo(final String timeZone) {
+        call("Emulation.setTimezoneOverride", Map.of("timezoneId", timeZone));
+    }
+
+    /** Replaces the content of a field, as a user would. */
+    void type(final String selector, final String text) {
+        driver.findElement(By.cssSelector(selector))
+                .sendKeys(Keys.chord(Keys.CONTROL, "a"), text.isEmpty() ? Keys.DELETE : text);
+    }
+
+    /** The text of an element as it is shown. */
+    String shown(final String selector) throws Exception {
+        return evaluate("document.querySelector('" + selector + "').innerText").asText();
     }
 
     /** Sets the width of the window, and the scheme: light or dark. Nothing moves, so all is at once where it stays. */
@@ -149,6 +183,17 @@ final class Browser implements AutoCloseable {
             }
             Thread.sleep(POLL_MS);
             seen = evaluate(question).asText();
+        }
+    }
+
+    /** Waits until an expression is true. */
+    void awaitTrue(final String expression, final long limitS) throws Exception {
+        final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(limitS);
+        while (!evaluate(expression).asBoolean()) {
+            if (System.nanoTime() - endNs > 0) {
+                throw new AssertionError("not true within " + limitS + " s: " + expression);
+            }
+            Thread.sleep(POLL_MS);
         }
     }
 

@@ -46,6 +46,7 @@ final class PageTest {
             ring.nodes().forEach(node -> work(ring, node));
             final String url = "http://127.0.0.1:" + options.httpPort(1);
             browser.look(DESK, "light");
+            browser.moveTo("Pacific/Chatham");
             browser.open(url + "/");
             browser.await(SENTENCE, "3 of 3 nodes are up and quorate", LIMIT_S);
             browser.evaluate(WATCH);
@@ -69,8 +70,8 @@ final class PageTest {
             ring.awaitMembers();
             work(ring, 3);
             browser.await(SENTENCE, "3 of 3 nodes are up and quorate", LIMIT_S);
+            assertThat(browser.shown("#nodes tbody tr:last-child")).contains("up for");
             takePicture(browser);
-
             askWhatIf(browser);
             ring.process(2).send("JOIN " + HTML);
             browser.await("#members", HTML, LIMIT_S);
@@ -89,6 +90,10 @@ final class PageTest {
             inspect(browser, "gone", DESK, "light");
             ring.startMember(1);
             browser.await(SENTENCE, "3 of 3 nodes are up and quorate", LIMIT_S);
+            assertThat(browser.shown("#nodes"))
+                    .as("only node 1 has just started")
+                    .containsOnlyOnce("up for");
+            loseQuorum(ring, browser);
 
             browser.open(url.replace("127.0.0.1", Browser.FOREIGN_NAME) + "/cluster/members");
             browser.await("body", "is not known as a name of this cluster", LIMIT_S);
@@ -96,6 +101,18 @@ final class PageTest {
                             .asText())
                     .isEqualTo("refused");
         }
+    }
+
+    /** The node has written the time in the headline, and the browser that in the table. */
+    private static void loseQuorum(final Ring ring, final Browser browser) throws Exception {
+        ring.kill(2);
+        ring.kill(3);
+        browser.await(SENTENCE, "no quorum since", LIMIT_S);
+        browser.await("#rings tbody tr", "No quorum", LIMIT_S);
+        assertThat(browser.shown(SENTENCE)).contains("no quorum since " + browser.shown("#rings tbody th"));
+        assertThat(browser.shown("#rings")).contains("Quorum gained");
+        assertThat(browser.shown("#zone")).matches("times in \\S+").doesNotContain("Chatham");
+        inspect(browser, "no-quorum", DESK, "light");
     }
 
     private static void askWhatIf(final Browser browser) throws Exception {

@@ -59,7 +59,7 @@ final class StatePageTest {
             browser.open("http://127.0.0.1:" + port + "/");
             browser.await("#replicas", "map, durable", LIMIT_S);
             browser.await("#leaders", "node 1", LIMIT_S);
-            browser.await("#roles", "euimportnode 1nobodyusimportnobody", LIMIT_S);
+            browser.await("#roles", "usimportnobodynobodyeuimportnode 1", LIMIT_S);
             browser.await("#replicas", "importroles1 single, 1 vacant", LIMIT_S);
             browser.await("#queues", "mails01", LIMIT_S);
             browser.await("#queues [data-label=Put]", "1", LIMIT_S);
@@ -80,7 +80,7 @@ final class StatePageTest {
             // The group without a replica is all that a node has of an election that only other nodes have open.
             node.totemic().joinBytes(Candidate.ELECTIONS.groupOf("scheduler"), events -> {}, Runnable::run, 0);
             browser.await("#leaders", "schedulerknown only to node 1", LIMIT_S);
-            browser.await("#withheld", "Locks are shown only with a token", LIMIT_S);
+            browser.await("[aria-label=Locks] #withheld", "Locks are shown only with a token", LIMIT_S);
             assertThat(browser.evaluate("document.body.textContent").asText()).doesNotContain("order 29");
             assertThat(browser.complaints()).isEmpty();
             enter(browser, "another-token-than-that");
