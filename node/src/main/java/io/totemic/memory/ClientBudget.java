@@ -7,8 +7,6 @@ package io.totemic.memory;
 import io.totemic.annotation.InternalApi;
 import io.totemic.budget.Fill;
 import io.totemic.log.NodeLoggers;
-import io.totemic.memory.core.Pool;
-import io.totemic.memory.core.Weight;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

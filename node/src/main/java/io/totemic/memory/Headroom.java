@@ -5,7 +5,6 @@
 package io.totemic.memory;
 
 import io.totemic.annotation.InternalApi;
-import io.totemic.memory.core.Weight;
 
 /**
  * The memory that the replicas of a node need beside their states, to load, store and send them. Safe from any thread.

@@ -4,8 +4,6 @@
  */
 package io.totemic.memory;
 
-import io.totemic.memory.core.Pool;
-import io.totemic.memory.core.Weight;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;

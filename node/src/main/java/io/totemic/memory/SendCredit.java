@@ -5,7 +5,6 @@
 package io.totemic.memory;
 
 import io.totemic.annotation.InternalApi;
-import io.totemic.memory.core.Credits;
 import java.util.List;
 
 /** What the clients of one state may have under way; see {@link Credits}. Called only by the actor of those clients. */

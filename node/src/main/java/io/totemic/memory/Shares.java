@@ -5,8 +5,6 @@
 package io.totemic.memory;
 
 import io.totemic.annotation.InternalApi;
-import io.totemic.memory.core.Pool;
-import io.totemic.memory.core.Weight;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

@@ -6,7 +6,6 @@ package io.totemic.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.memory.core.Weight;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

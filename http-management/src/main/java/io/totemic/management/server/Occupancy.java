@@ -6,8 +6,8 @@ package io.totemic.management.server;
 
 import io.totemic.annotation.InternalApi;
 import io.totemic.memory.ClientBudget;
-import io.totemic.memory.core.Pool;
-import io.totemic.memory.core.Weight;
+import io.totemic.memory.Pool;
+import io.totemic.memory.Weight;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -6,8 +6,8 @@ package io.totemic.gateway;
 
 import io.totemic.clientprotocol.StateName;
 import io.totemic.map.data.Bytes;
-import io.totemic.memory.core.Pool;
-import io.totemic.memory.core.Weight;
+import io.totemic.memory.Pool;
+import io.totemic.memory.Weight;
 import io.totemic.replicated.Place;
 import io.totemic.spi.Followed;
 import java.util.HashMap;

@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.memory.core;
+package io.totemic.memory;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,7 +20,7 @@ import java.util.Set;
  *
  * @param <T> a sender
  */
-public final class Credits<T> {
+final class Credits<T> {
     static final long SMALL_BYTES = 4 * 1024;
 
     private final Map<T, Long> underWay = new HashMap<>();
@@ -35,7 +35,7 @@ public final class Credits<T> {
     private long bytes;
 
     /** Whether the sender may send so many bytes now. If it may, they count until {@link #giveBack}. */
-    public boolean take(final T sender, final long wanted, final long windowBytes) {
+    boolean take(final T sender, final long wanted, final long windowBytes) {
         final long own = underWay.getOrDefault(sender, 0L);
         final boolean isItsTurn = granted.containsKey(sender);
         final boolean isAllowed = own > 0
@@ -54,7 +54,7 @@ public final class Credits<T> {
     }
 
     /** A command has been answered. */
-    public void giveBack(final T sender, final long answered) {
+    void giveBack(final T sender, final long answered) {
         if (underWay.containsKey(sender)) {
             bytes += stuck.remove(sender) ? underWay.get(sender) : 0;
             underWay.compute(sender, (same, own) -> own == answered ? null : own - answered);
@@ -63,28 +63,28 @@ public final class Credits<T> {
     }
 
     /** The sender has long had no answer, as when its disks hang. It sends no more until it has one. */
-    public void onStuck(final T sender) {
+    void onStuck(final T sender) {
         if (underWay.containsKey(sender) && stuck.add(sender)) {
             bytes -= underWay.get(sender);
         }
     }
 
     /** The sender waits no longer. */
-    public void withdraw(final T sender) {
+    void withdraw(final T sender) {
         line.remove(sender);
         final Long unused = granted.remove(sender);
         bytes -= unused == null ? 0 : unused;
     }
 
     /** The sender has ended. */
-    public void remove(final T sender) {
+    void remove(final T sender) {
         withdraw(sender);
         giveBack(sender, underWay.getOrDefault(sender, 0L));
     }
 
     /** Those in the line whose turn it is. Each must {@link #take} or {@link #withdraw}. */
     @SuppressWarnings("MixedMutabilityReturnType") // callers only read it
-    public List<T> grant(final long windowBytes) {
+    List<T> grant(final long windowBytes) {
         if (line.isEmpty()) {
             return List.of();
         }

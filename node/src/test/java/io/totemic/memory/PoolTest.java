@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.memory.core;
+package io.totemic.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

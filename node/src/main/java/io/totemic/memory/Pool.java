@@ -2,7 +2,9 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.memory.core;
+package io.totemic.memory;
+
+import io.totemic.annotation.InternalApi;
 
 /**
  * Room that several users share, under the one rule for all such room: <b>a user may hold its {@link Weight} times what
@@ -14,6 +16,7 @@ package io.totemic.memory.core;
  *
  * @param size in bytes, or in whatever its users hold
  */
+@InternalApi
 public record Pool(long size) {
     /** The pool in which a user of this weight can hold so much while it is alone. */
     public static Pool giving(final Weight weight, final long most) {

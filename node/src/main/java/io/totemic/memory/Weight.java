@@ -2,9 +2,12 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.memory.core;
+package io.totemic.memory;
+
+import io.totemic.annotation.InternalApi;
 
 /** Each kind of user of a {@link Pool}, and how much it may hold for each part that stays free. */
+@InternalApi
 public enum Weight {
     /** The sessions, locks, calls, watches or slots of the clients that have one token. */
     TENANT(8, 1),
