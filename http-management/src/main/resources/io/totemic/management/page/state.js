@@ -149,17 +149,18 @@ export function drawState({status}, sight) {
   drawBudget(budget, "All state together", status, "state");
   drawBudget(clients, "Memory for clients of this node", status, "clients");
   const others = status.groups.filter((group) => group.kind !== null && !group.isInternal).map(elsewhere);
+  const hasStates = status.budgets.some((each) => each.name === "state" && each.usedBytes > 0);
   queues.refresh({further: others.filter(({kind}) => kind === "queue")});
   replicas.refresh({
     further: others.filter(({kind}) => kind !== "queue" && !LEADERS.includes(kind)),
-    isKept: status.budgets.some((each) => each.name === "state" && each.usedBytes > 0),
+    isKept: hasStates,
   });
   leaders.refresh({further: others.filter(({kind}) => LEADERS.includes(kind))});
   roles.refresh();
-  if (sight === "names") {
-    locks.withhold(askForToken("Locks are shown only with a token."));
-  } else {
+  if (sight !== "names") {
     locks.refresh();
+  } else if (hasStates) {
+    locks.withhold(askForToken("Locks are shown only with a token."));
   }
   if (sight === "prefixes") {
     sessions.withhold(askForToken("Clients are shown only with a token that may read all names.", true));
