@@ -21,6 +21,7 @@ import io.totemic.map.data.Bytes;
 import io.totemic.replicated.Place;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -146,15 +147,20 @@ final class TenantsTest {
     @SimulatedTest(seeds = 1)
     @Tag("full")
     @Tag("virtual")
-    void shouldKeepMapsForOthers(final SimulatedCluster given) {
+    void shouldKeepMapsForOthersIfTheGreedyOneHasAQuota(final SimulatedCluster given) {
+        // Room for the default lock table and 63 empty maps.
+        given.openOnEach(node -> {
+            NodeServices.of(node).budget().limitTo(4 << 20);
+            return node;
+        });
         start(given);
-        for (final Rights each : List.of(GREEDY, MODEST)) {
+        for (final Rights each : List.of(new Rights(GREEDY.name(), GREEDY.grants(), 40), MODEST)) {
             final long maps = IntStream.range(0, 250)
                     .mapToObj(number -> call(each, new MapCall.Count(each.name() + "/" + number, true, null, null)))
                     .takeWhile(answer -> !(answer instanceof Answer.NotDone))
                     .count();
 
-            assertThat(maps).isEqualTo(each.equals(GREEDY) ? 200 : 12);
+            assertThat(maps).isEqualTo(each.equals(MODEST) ? 23 : 40);
         }
     }
 
