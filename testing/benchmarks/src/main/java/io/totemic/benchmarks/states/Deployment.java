@@ -11,6 +11,7 @@ import io.totemic.systemtests.harness.Cluster;
 import io.totemic.systemtests.harness.Commands;
 import io.totemic.systemtests.harness.NodeProcess;
 import io.totemic.systemtests.harness.RingOptions;
+import io.totemic.systemtests.harness.ScenarioFailure;
 import java.io.IOException;
 import java.util.List;
 
@@ -28,6 +29,9 @@ interface Deployment extends AutoCloseable {
     void start() throws InterruptedException;
 
     NodeProcess caller();
+
+    /** Goes through all states as an operator does. */
+    void survey() throws InterruptedException;
 
     @Override
     void close();
@@ -75,6 +79,11 @@ interface Deployment extends AutoCloseable {
         public NodeProcess caller() {
             return process(1);
         }
+
+        @Override
+        public void survey() throws InterruptedException {
+            execute(caller(), "BACKUP");
+        }
     }
 
     /** Clients of node 1 open the maps. */
@@ -109,6 +118,13 @@ interface Deployment extends AutoCloseable {
                 client = new NodeProcess(NODES + 1, command, ring.directory());
             }
             return client;
+        }
+
+        @Override
+        public void survey() throws InterruptedException {
+            final Commands.Output list = ring.tool(
+                    1, "data", "list", "--node=127.0.0.1:" + ring.options().httpPort(1));
+            ScenarioFailure.unless(list.status() == 0, "totemic data list has failed: " + list.text());
         }
 
         private void endClient() {

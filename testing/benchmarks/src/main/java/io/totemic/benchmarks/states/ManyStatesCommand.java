@@ -114,6 +114,7 @@ public final class ManyStatesCommand extends Scenario {
         note("live heap of node 1, MiB", liveBytesOf(cluster.process(1)) / MEBIBYTE);
         note("open files of node 1", openFilesOf(cluster.process(1)));
 
+        time("backup on an application, or data list on a keeper", cluster, deployment::survey);
         time("kill node 3 and read each map", cluster, () -> {
             cluster.kill(Deployment.NODES);
             Deployment.execute(deployment.caller(), "READ " + maps);

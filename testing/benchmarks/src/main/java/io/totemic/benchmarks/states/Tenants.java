@@ -6,11 +6,16 @@ package io.totemic.benchmarks.states;
 
 import io.totemic.benchmarks.harness.Site;
 import io.totemic.client.Coordinator;
+import io.totemic.embedded.EmbeddedNode;
 import io.totemic.map.SharedMap;
+import io.totemic.replicated.engine.BackupWriter;
+import io.totemic.replicated.engine.Backups;
+import io.totemic.spi.NodeResources;
 import io.totemic.systemtests.clients.Credentials;
 import io.totemic.systemtests.harness.Child;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +34,7 @@ public final class Tenants {
     private static final int CALLS_IN_FLIGHT = 64;
     private static final int WRITES = 2_000;
     private static final long POLL_MS = 100;
+    private static final Duration BACKUP_TIMEOUT = Duration.ofSeconds(10);
 
     /** The session of a client can write to 512 states. */
     private static final int MAPS_OF_CLIENT = 500;
@@ -65,7 +71,7 @@ public final class Tenants {
         return _ -> node;
     }
 
-    private void execute(final String[] words) throws InterruptedException {
+    private void execute(final String[] words) throws IOException, InterruptedException {
         switch (words[0]) {
             case "READY" -> {
                 while (!ofTenant.apply(0).isReady()) {
@@ -76,9 +82,18 @@ public final class Tenants {
             case "READ" ->
                 callEach(Integer.parseInt(words[1]), map -> map.get("key").thenApply(value -> value.orElseThrow()));
             case "WRITE" -> Child.report("WROTE " + medianWriteNs());
+            case "BACKUP" -> backUp((EmbeddedNode) ofTenant.apply(0));
             default -> throw Child.unknown(words);
         }
         Child.report("DONE");
+    }
+
+    private static void backUp(final EmbeddedNode node) throws IOException, InterruptedException {
+        try (BackupWriter backup = Backups.take(NodeResources.of(node.totemic().replicas()), BACKUP_TIMEOUT, false)) {
+            while (backup.next().isPresent()) {
+                // Making the pieces is what is measured.
+            }
+        }
     }
 
     private SharedMap<String, Long> mapOf(final int tenant) {
