@@ -13,6 +13,7 @@ import io.totemic.daemon.shell.ShellCommands;
 import io.totemic.management.ManagementSettings;
 import io.totemic.management.access.AccessSettings;
 import io.totemic.management.access.HttpsSettings;
+import io.totemic.management.status.StatusClient;
 import io.totemic.node.Instrumentation;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -31,11 +32,12 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.agrona.IoUtil;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
  * Lets another JVM use a keeper on loopback over TLS, as scripts do. The launcher has that JVM archive its classes,
- * which spares {@code totemic data} and {@code totemic lock} most of their start.
+ * which spares {@code totemic data}, {@code lock} and {@code status} most of their start.
  */
 @Command(name = "warm-up-shell", hidden = true, description = "Runs a keeper and its clients for a moment.")
 public final class ShellWarmUpCommand implements Callable<Integer> {
@@ -46,8 +48,16 @@ public final class ShellWarmUpCommand implements Callable<Integer> {
     @Parameters(description = "After --, the JVM that runs this command without arguments, and so is the client.")
     private List<String> client = List.of();
 
+    @Option(names = "--status", description = "As the client, ask for the status.")
+    private boolean isForStatus;
+
     @Override
     public Integer call() throws Exception {
+        if (isForStatus) {
+            // A lone keeper may have something to say, so the level of its status does not count.
+            final int level = StatusClient.run(List.of("--folder", System.getenv(ClientFolder.VARIABLE)));
+            return level <= 1 ? ExitStatus.OK : ExitStatus.FAILED;
+        }
         if (client.isEmpty()) {
             return USES.stream()
                     .map(use -> use.split(" ", -1))
