@@ -4,9 +4,6 @@
  */
 package io.totemic.cpg;
 
-import java.util.SortedMap;
-import java.util.function.Supplier;
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.cpg.core.CpgMessage;
@@ -45,9 +42,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
