@@ -16,8 +16,7 @@ final class DiskBudget {
     /** However little data there is, a disk is nearly full when it has room for less than a quarter of this. */
     private static final long WARNING_BASE_BYTES = 64L << 20;
 
-    private static final String REMEDY =
-            "free space in the state directory, remove entries or jobs, or destroy a state (totemic data destroy)";
+    private static final String REMEDY = "free space in the state directory, or remove entries, jobs or events";
 
     private final Ledger ledger;
     private final Map<String, Account> durable = new LinkedHashMap<>();
@@ -138,7 +137,7 @@ final class DiskBudget {
     }
 
     private static String warningOf(final String node, final long roomBytes) {
-        return describe(node, roomBytes) + ". When most disks are full, durable states refuse to grow. To make room, "
-                + REMEDY;
+        return describe(node, roomBytes)
+                + ". Once too few disks have room, durable states refuse to grow. To make room, " + REMEDY;
     }
 }

@@ -251,7 +251,7 @@ public final class StateBudget {
             final boolean isForDisks = disk.limits(group, roomInMemoryFor(group));
             reason = isForDisks ? disk.refusal() : use().refusal();
             count(group);
-            refusals++;
+            refusals += isForDisks ? 0 : 1;
             log = isForDisks ? disk.onRefusal(titleOf(group), reason) : alarm.onRefusal(titleOf(group), reason);
         }
         log.run();

@@ -135,6 +135,7 @@ final class DiskReserveTest {
         assertThat(budget.roomFor("map")).isLessThan(2 * MIB);
         assertThat(budget.roomFor("in memory")).isGreaterThan(100 * MIB);
         assertThat(budget.onBudgetFull("map")).startsWith("the disk of this node has no room for this");
+        assertThat(budget.use().refusals()).isZero();
     }
 
     @Test

@@ -86,8 +86,7 @@ record StartTrial(Diagnosis diagnosis, Path file, HostProcesses processes) {
         // Before the package is installed, nothing sets the variable.
         final Path directory = StateDirectory.find(config, self).orElse(Path.of(StateDirectory.OF_PACKAGE));
         if (PathExamination.existingPartOf(directory.toAbsolutePath()).toFile().getUsableSpace() < STATE_BYTES) {
-            diagnosis.obstacle("state", "the disk of " + directory + " is nearly full", "free 48 MiB there");
-            return;
+            diagnosis.warning("state", "the disk of " + directory + " is nearly full", "free 48 MiB there");
         }
         try {
             final List<StateInspection> inspections = Files.isDirectory(directory)

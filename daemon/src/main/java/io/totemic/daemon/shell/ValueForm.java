@@ -89,7 +89,8 @@ enum ValueForm {
 
     private IllegalArgumentException misfit(final Exception cause) {
         return new IllegalArgumentException(
-                "the value does not fit the map, which holds " + description + ", so its readers could not decode it."
+                "the value does not fit the map. Judging by one entry, that holds " + description
+                        + ", so its readers could not decode it."
                         + " If the map is to hold several types, say which one this is with --string or --json",
                 cause);
     }
