@@ -9,6 +9,7 @@ import io.totemic.TotemicNode;
 import io.totemic.calls.SchedulerClock;
 import io.totemic.keeper.Desk.Kept;
 import io.totemic.keeper.core.Holdings;
+import io.totemic.keeper.core.OpeningLine;
 import io.totemic.log.NodeLoggers;
 import io.totemic.memory.StateBudget;
 import io.totemic.protocol.NodeSet;
@@ -101,6 +102,7 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
     private final boolean isDaemon;
     private final SchedulerClock clock;
     private final Holdings holdings = new Holdings();
+    private final OpeningLine line = new OpeningLine();
     private final Map<String, Long> stoppedAtNs = new TreeMap<>();
 
     private final Map<String, List<GroupMember>> directory = new HashMap<>();
@@ -228,6 +230,7 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
             groups.addAll(unsettled);
             unsettled.clear();
             groups.forEach(group -> review(group, requests.contains(group)));
+            groups.addAll(line.next(nowNs));
             // In this order: a state is reported as gone before its replica ends.
             final Set<String> held = groups.stream().filter(states::isHeld).collect(Collectors.toSet());
             keeping.takeLeavers()
@@ -250,6 +253,9 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
             return;
         }
         final long nowNs = clock.nowNs();
+        if (kept.note().isServing()) {
+            line.onStarted(group);
+        }
         if (kept.note().isTakenOver()
                 || (kept.note().isDestroyed() && kept.state().isClosed())) {
             holdings.onClosed(group);
@@ -294,13 +300,19 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
         final NodeSet others = Keeping.nodesIn(StateBudget.GROUP, directory).minus(NodeSet.of(node.self()));
         final Map<String, String> refused = new TreeMap<>();
         final Map<String, String> postponed = new TreeMap<>();
+        final Set<String> requests = desk.requests();
         for (final String group : seen.reviewed) {
+            line.remove(group);
             final Holdings.Step step = holdings.decide(group, othersIn(group), keeping.keepers(), clock.nowNs());
             if (step == Holdings.Step.CLOSE) {
                 REPLICA.atLevel(NodeLoggers.routine())
                         .log("{}: closed, because it is empty and unused, and only keepers have it open", group);
                 close(group);
             } else if (step == Holdings.Step.OPEN && !seen.held.contains(group)) {
+                if (!line.hasRoom() && !requests.contains(group) && !StateTypes.isDefault(group)) {
+                    line.add(group, directory.containsKey(group));
+                    continue;
+                }
                 room.delayOf(group, others)
                         .ifPresentOrElse(
                                 reason -> postponed.put(group, reason),
@@ -310,6 +322,9 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
         }
         unsettled.addAll(refused.keySet());
         unsettled.addAll(postponed.keySet());
+        if (line.size() > 0) {
+            postponed.put(Keeping.KEEPERS, "the keeper has yet to open " + line.size() + " of its states");
+        }
         isReading = false;
         // States that the directory has brought get a look at once. The keeper must not seem ready without them.
         unsettled.addAll(unreviewed);
@@ -341,7 +356,7 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
 
     private void setTimer() {
         final OptionalLong deadlineNs = holdings.nextDeadlineNs();
-        if (!unsettled.isEmpty()) {
+        if (!unsettled.isEmpty() || line.size() > 0) {
             timers.startSingleTimer(Look.class, new Look(), INTERVAL);
         } else if (deadlineNs.isPresent()) {
             timers.startSingleTimer(
@@ -377,6 +392,7 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
             states.keep(group, () -> keep(group)).ifPresent(kept -> {
                 desk.onOpened(group, kept);
                 holdings.onOpened(group, clock.nowNs());
+                line.onOpened(group, clock.nowNs());
                 REPLICA.atLevel(NodeLoggers.routine()).log("{}: opened by the keeper", group);
             });
             return Optional.empty();
@@ -402,6 +418,7 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
 
     private void close(final String group) {
         stoppedAtNs.remove(group);
+        line.onStarted(group);
         final Kept kept = desk.remove(group);
         states.letGo(group, kept.state(), kept.note());
     }

@@ -13,6 +13,7 @@ import io.totemic.lock.LeaderElection;
 import io.totemic.map.SharedMap;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.spi.Keeping;
 import io.totemic.spi.NodeServices;
 import io.totemic.spi.ReplicaRegistry;
 import io.totemic.topic.TopicSettings;
@@ -104,6 +105,24 @@ final class ManyStatesTest {
         assertThat(node.replicaTick(1)).isEqualTo(node.replicaDeadline());
         assertThat(node.registry().unservedGroups()).containsExactly("state 0");
         replicas.forEach(ReplicaRegistry.Registration::close);
+    }
+
+    @SimulatedTest(seeds = 1)
+    void shouldOpenItsFilesAFewAtATimeAndBeReadyOnlyWithAll(final SimulatedCluster cluster) {
+        cluster.start().awaitOneRing();
+        awaitReady(cluster, 1, 2, 3);
+        IntStream.range(0, 80)
+                .mapToObj(number -> tenant(cluster, 1, number).put("k", 1L))
+                .toList()
+                .forEach(write -> cluster.await(write, A_WHILE));
+
+        cluster.runFor(SOON).kill(1, 2, 3).start(1).coordinator(1);
+        cluster.runFor(Duration.ofSeconds(1));
+        final NodeServices node = NodeServices.of(cluster.totemic(1));
+        assertThat(node.registry().reasonOf(Keeping.KEEPERS)).contains("the keeper has yet to open 16 of its states");
+
+        awaitReady(cluster.start(2, 3).awaitOneRing(), 1, 2, 3);
+        assertThat(node.openStates().groups()).hasSize(81);
     }
 
     /** The messages that all actors handle meanwhile, those of timers included. */
