@@ -111,7 +111,6 @@ public final class ManyStatesCommand extends Scenario {
                         * processorSecondsOf(cluster, () -> TimeUnit.SECONDS.sleep(idleSeconds))
                         / idleSeconds
                         / Deployment.NODES);
-        note("live heap of node 1, MiB", liveBytesOf(cluster.process(1)) / MEBIBYTE);
         note("open files of node 1", openFilesOf(cluster.process(1)));
 
         time("backup on an application, or data list on a keeper", cluster, deployment::survey);
@@ -125,11 +124,13 @@ public final class ManyStatesCommand extends Scenario {
         }
         time("start until all are ready", cluster, deployment::start);
         Deployment.execute(deployment.caller(), "READ " + maps);
+        final List<String> verdicts = verdictsIn(cluster.directory());
+        report().claim(verdicts.isEmpty(), "no node was called sick: %s", verdicts);
+        // At the end, because counting stops the node for long enough to end the ring.
+        note("live heap of node 1, MiB", liveBytesOf(cluster.process(1)) / MEBIBYTE);
         for (final int node : cluster.running()) {
             cluster.kill(node);
         }
-        final List<String> verdicts = verdictsIn(cluster.directory());
-        report().claim(verdicts.isEmpty(), "no node was called sick: %s", verdicts);
     }
 
     /** The first few. A daemon logs to standard error, and an application to standard output. */
