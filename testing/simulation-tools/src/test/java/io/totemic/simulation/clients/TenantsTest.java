@@ -98,9 +98,10 @@ final class TenantsTest {
 
         assertThat(served(call(GREEDY, 2_100, open))).isEqualTo(2_048);
 
-        assertThat(served(call(MODEST, 200, open))).isEqualTo(128);
-        assertThat(served(call(tenant("third"), 200, open))).isEqualTo(128);
-        assertThat(served(call(tenant("fourth"), 200, open))).isZero();
+        assertThat(served(call(MODEST, 300, open))).isEqualTo(227);
+        assertThat(served(call(tenant("third"), 200, open))).isEqualTo(25);
+        assertThat(served(call(tenant("fourth"), 200, open))).isEqualTo(3);
+        assertThat(served(call(tenant("fifth"), 200, open))).isZero();
     }
 
     @SimulatedTest(seeds = 1)
@@ -112,7 +113,7 @@ final class TenantsTest {
         isCrowded.set(true);
 
         assertThat(served(call(GREEDY, 20, open))).isZero();
-        assertThat(served(call(MODEST, 20, open))).isEqualTo(10);
+        assertThat(served(call(MODEST, 20, open))).isEqualTo(16);
     }
 
     @SimulatedTest(seeds = 1)
@@ -127,7 +128,7 @@ final class TenantsTest {
                     each, 1, (session, id) -> new QueueCall.Consume(name, true, null, session, id, 1_024, null, null));
 
             assertThat(List.of(watches, consumers))
-                    .isEqualTo(each.equals(GREEDY) ? List.of(8_192L, 16L) : List.of(512L, 1L));
+                    .isEqualTo(each.equals(GREEDY) ? List.of(8_192L, 16L) : List.of(910L, 1L));
         }
     }
 
@@ -140,7 +141,7 @@ final class TenantsTest {
                     1_024,
                     (session, id) -> new LockCall.Acquire(session, id, each.name() + "/" + id, null, false, null, 0L));
 
-            assertThat(locks).isEqualTo(each.equals(GREEDY) ? 16_384 : 1_024);
+            assertThat(locks).isEqualTo(each.equals(GREEDY) ? 16_384 : 1_820);
         }
     }
 
