@@ -165,6 +165,8 @@ final class PrefixTest {
         cluster.start().awaitOneRing();
         final SharedMap<String, Long> old = cluster.coordinator(1).map("shop/stock", String.class, Long.class);
         cluster.await(old.fencedBy("tea", LATER).put("tea", 7L), A_WHILE);
+        // The fence stands for one of release 0.6, which each replica has had since the upgrade at the latest.
+        cluster.runFor(Duration.ofSeconds(1));
         setPrefix(cluster.totemic(2), SHOP);
         final SharedMap<String, Long> onNode = ReplicatedMap.open(cluster.totemic(2), "stock", NUMBERS);
         final SharedMap<String, Long> onClient =
