@@ -33,7 +33,8 @@ import java.util.function.Supplier;
  * <ul>
  *   <li>Order: each event has one place in a life, after those of all events that were confirmed before its call.
  *   <li>Once: the places that a subscriber is told of grow, and it gets no event twice.
- *   <li>Confirmed: nobody sees an event that was refused, or that the log of another subscriber lacks.
+ *   <li>Confirmed: nobody sees an event that was refused, or that the log of another subscriber lacks. Only a
+ *       later life may have an event that a lost one had no room for.
  *   <li>Complete: each event after the start of a subscriber is delivered or lies in a gap.
  *   <li>Told: in the end all subscribers reach the last event.
  *   <li>Retained: no event is gone before a bound demands it. Bounds: none stays beyond one.
@@ -50,6 +51,10 @@ final class TopicLedger {
     private final TreeMap<Place, Long> log = new TreeMap<>();
     private final Set<Long> confirmed = new HashSet<>();
     private final Set<Long> refused = new TreeSet<>();
+
+    /** For each event that had no room, the latest life that was known then. */
+    private final Map<Long, Long> fullInLife = new TreeMap<>();
+
     private final List<TopicReader> readers = new ArrayList<>();
     private final TreeMap<String, Long> counts = new TreeMap<>();
     private final Map<String, String> firstMistakes = new LinkedHashMap<>();
@@ -96,6 +101,9 @@ final class TopicLedger {
             count("calls " + notDone.reason());
             if (notDone.reason() != Reason.UNKNOWN) {
                 refused.add(number);
+            }
+            if (notDone.reason() == Reason.FULL && !log.isEmpty()) {
+                fullInLife.put(number, log.lastKey().life());
             }
         } else {
             check(false, () -> "Answers: a call has failed with " + failure);
@@ -147,9 +155,15 @@ final class TopicLedger {
                 () -> "Bounds: " + retained.size() + " events of " + bytes + " bytes exceed " + retention);
     }
 
+    /** A node that was cut off with the event under way may have had room for it, and the new life may be its state. */
+    private boolean hasOutlivedItsRefusal(final long number) {
+        return mayLose && places.get(number).life() > fullInLife.getOrDefault(number, Long.MAX_VALUE);
+    }
+
     void checkSubscribers() {
-        refused.forEach(number ->
-                check(!places.containsKey(number), () -> "Confirmed: event " + number + " was refused, and delivered"));
+        refused.forEach(number -> check(
+                !places.containsKey(number) || hasOutlivedItsRefusal(number),
+                () -> "Confirmed: event " + number + " was refused, and delivered"));
         for (final TopicReader reader : readers) {
             if (reader.start != null && reader.reached.compareTo(reader.start) >= 0) {
                 checkComplete(reader);

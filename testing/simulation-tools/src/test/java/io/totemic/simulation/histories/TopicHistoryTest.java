@@ -36,6 +36,16 @@ final class TopicHistoryTest {
         });
     }
 
+    /** The only survivor of a cut had accepted an event, whose repetition the lost majority refused for lack of room. */
+    @Test
+    void shouldAllowANewLifeAnEventThatALostOneHasRefused() {
+        Histories.drawn(HistoryKind.TOPIC, OptionalInt.of(3)).run(5, 1, outcome -> {
+            assertThat(outcome.violations()).isEmpty();
+            assertThat(outcome.counts()).containsKeys("calls FULL", "faults: stale survivors");
+            return true;
+        });
+    }
+
     @Test
     void shouldHideNoEventOfACutOffReplicaBehindSubscribers() {
         Histories.drawn(HistoryKind.TOPIC, OptionalInt.of(3)).run(23, 1, outcome -> {
