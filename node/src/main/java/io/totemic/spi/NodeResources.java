@@ -241,7 +241,11 @@ public final class NodeResources implements Replicas.Source {
     /** The one object of this class that the node has. The first call creates it. */
     public <T> T only(final Class<T> type, final Supplier<T> create) {
         synchronized (only) {
-            return type.cast(only.computeIfAbsent(type, absent -> create.get()));
+            // Not computeIfAbsent, because one such object may ask for another while it is created.
+            if (!only.containsKey(type)) {
+                only.put(type, create.get());
+            }
+            return type.cast(only.get(type));
         }
     }
 }

@@ -30,9 +30,20 @@ public final class Keeper {
         actor = node.services().spawn(KeeperActor.create(node, desk), "totemic-keeper");
     }
 
-    /** Makes this node, real or simulated, a keeper. Call it once. */
+    /** Makes this node, real or simulated, a keeper, also if it has kept states only beside an application so far. */
     public static Keeper start(final TotemicNode node) {
-        return new Keeper(node, Keeping.Host.DAEMON);
+        final Keeper keeper = of(node, Keeping.Host.DAEMON);
+        final Keeping keeping = NodeServices.of(node).registry().keeping();
+        if (keeping.host() != Keeping.Host.DAEMON) {
+            keeping.begin(Keeping.Host.DAEMON);
+            keeper.actor.tell(new KeeperActor.Promoted());
+        }
+        return keeper;
+    }
+
+    /** A node has only one, because each piece of news about a state is taken only once. */
+    private static Keeper of(final TotemicNode node, final Keeping.Host host) {
+        return NodeServices.of(node).resources().only(Keeper.class, () -> new Keeper(node, host));
     }
 
     /**
@@ -41,9 +52,7 @@ public final class Keeper {
      */
     @InternalApi
     public static void startBesideApplication(final TotemicNode node) {
-        if (NodeServices.of(node).registry().keeping().host() == Keeping.Host.NONE) {
-            final var _ = new Keeper(node, Keeping.Host.APPLICATION);
-        }
+        final var _ = of(node, Keeping.Host.APPLICATION);
     }
 
     /**

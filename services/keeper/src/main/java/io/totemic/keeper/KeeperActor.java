@@ -72,6 +72,9 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
 
     record Look() implements Command {}
 
+    /** The keeper of an application is that of a daemon from now on. */
+    record Promoted() implements Command {}
+
     private record News() implements Command {}
 
     private record ListFiles() implements Command {}
@@ -99,7 +102,7 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
     private final Keeping keeping;
     private final OpenStates states;
     private final Room room;
-    private final boolean isDaemon;
+    private boolean isDaemon;
     private final SchedulerClock clock;
     private final Holdings holdings = new Holdings();
     private final OpeningLine line = new OpeningLine();
@@ -165,6 +168,7 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
                 .onMessage(Listed.class, this::onListed)
                 .onMessage(NotListed.class, this::onNotListed)
                 .onMessage(Look.class, message -> look())
+                .onMessage(Promoted.class, message -> onPromoted())
                 .onMessage(News.class, message -> gatherNews())
                 .onMessage(VerdictReceived.class, this::onVerdict)
                 .onMessage(Seen.class, this::onSeen)
@@ -198,14 +202,31 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
         holdings.onRing(received.status.ringId(), clock.nowNs());
         if (received.status.verdict().isQuorate()) {
             if (isDaemon && !keeping.hasHadQuorum()) {
-                StateTypes.ALL.forEach(type -> type.defaultGroup().ifPresent(group -> {
-                    holdings.onAsked(group);
-                    unsettled.add(group);
-                }));
+                askForDefaults();
             }
             keeping.onQuorum(received.status.roster().cluster());
         }
         return look();
+    }
+
+    private void askForDefaults() {
+        StateTypes.ALL.forEach(type -> type.defaultGroup().ifPresent(group -> {
+            holdings.onAsked(group);
+            unsettled.add(group);
+        }));
+    }
+
+    private Behavior<Command> onPromoted() {
+        if (!isDaemon) {
+            isDaemon = true;
+            // The join brings a configuration, and with that a look.
+            final var _ = joinKeepers();
+            directory.keySet().stream().filter(group -> StateTypes.ofKept(group).isPresent()).forEach(unsettled::add);
+            if (keeping.hasHadQuorum()) {
+                askForDefaults();
+            }
+        }
+        return this;
     }
 
     private Behavior<Command> gatherNews() {

@@ -24,7 +24,6 @@ final class Room {
 
     private final NodeServices services;
     private final Desk desk;
-    private final boolean isBesideApplication;
     private final Map<String, Long> fileBytes = new TreeMap<>();
 
     /** The last state that was opened although its size was not known; null if there was none. */
@@ -33,7 +32,10 @@ final class Room {
     Room(final NodeServices services, final Desk desk) {
         this.services = services;
         this.desk = desk;
-        isBesideApplication = services.registry().keeping().host() == Keeping.Host.APPLICATION;
+    }
+
+    private boolean isBesideApplication() {
+        return services.registry().keeping().host() == Keeping.Host.APPLICATION;
     }
 
     /** The files had these lengths when the keeper started. */
@@ -55,7 +57,7 @@ final class Room {
     /** Why the state must not be opened; empty if it may. */
     Optional<String> refusalOf(final String group, final boolean isOpenElsewhere) {
         final StateBudget budget = services.budget();
-        if (!isBesideApplication) {
+        if (!isBesideApplication()) {
             return budget.refusalToHold(group, desk.open().keySet());
         }
         // An application that kept nothing may have left more files than the heap has room for.
@@ -79,7 +81,7 @@ final class Room {
     /** An application may have closed a large state before nodes noted sizes. A daemon has always opened its files. */
     private long uncountedBytesOf(final String group) {
         final long length = fileBytes.getOrDefault(group, 0L);
-        return isBesideApplication
+        return isBesideApplication()
                         && length > SHORT_FILE_BYTES
                         && !services.budget().counts(group)
                 ? HEAP_BYTES_PER_FILE_BYTE * length

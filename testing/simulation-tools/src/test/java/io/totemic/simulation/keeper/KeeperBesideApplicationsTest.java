@@ -60,6 +60,23 @@ final class KeeperBesideApplicationsTest {
                 .isEqualTo("first!");
     }
 
+    @SimulatedTest(seeds = 2)
+    void shouldFollowAllStatesOnceTheNodeOfAnApplicationBecomesAKeeper(final SimulatedCluster cluster) {
+        final KeptCluster kept = new KeptCluster(cluster);
+        Keeper.startBesideApplication(cluster.totemic(3));
+        cluster.coordinator(1).election("before");
+        cluster.runFor(SOON);
+        assertThat(kept.replicas(3)).isEmpty();
+
+        Keeper.start(cluster.totemic(3));
+        for (int i = 0; i < 10; i++) {
+            cluster.runFor(SOON).coordinator(1).election("after " + i);
+        }
+        cluster.runFor(SOON);
+
+        assertThat(kept.replicas(3)).hasSize(11);
+    }
+
     @SimulatedTest(seeds = 8)
     void shouldGiveAStaleApplicationWhatOnlyTheKeeperStillHas(final SimulatedCluster cluster) {
         final KeptCluster kept = new KeptCluster(cluster, 3);

@@ -98,7 +98,8 @@ final class FiguresPageTest {
         assertThat(put("shpo/small", "x")).contains("REFUSED");
 
         final String failed = plot("Refused or failed calls of clients");
-        browser.awaitTrue("/ full[^]* not-allowed/.test(" + failed + ".innerText)", LIMIT_S);
+        // The text of a plot that is still hidden includes that of its hidden lines.
+        browser.awaitTrue("!" + failed + ".hidden && / full[^]* not-allowed/.test(" + failed + ".innerText)", LIMIT_S);
         assertThat(browser.evaluate(failed + ".querySelector('.values').innerText")
                         .asText())
                 .doesNotContain("unavailable", "unknown");
