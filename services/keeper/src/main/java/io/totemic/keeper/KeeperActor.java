@@ -221,7 +221,9 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
             isDaemon = true;
             // The join brings a configuration, and with that a look.
             final var _ = joinKeepers();
-            directory.keySet().stream().filter(group -> StateTypes.ofKept(group).isPresent()).forEach(unsettled::add);
+            directory.keySet().stream()
+                    .filter(group -> StateTypes.ofKept(group).isPresent())
+                    .forEach(unsettled::add);
             if (keeping.hasHadQuorum()) {
                 askForDefaults();
             }
