@@ -36,7 +36,7 @@ final class TopicHistoryTest {
         });
     }
 
-    /** The only survivor of a cut had accepted an event, whose repetition the lost majority refused for lack of room. */
+    /** The only survivor of a cut had accepted an event, whose repetition the lost majority refused as FULL. */
     @Test
     void shouldAllowANewLifeAnEventThatALostOneHasRefused() {
         Histories.drawn(HistoryKind.TOPIC, OptionalInt.of(3)).run(5, 1, outcome -> {
