@@ -266,15 +266,17 @@ public final class StateBudget {
 
     /**
      * Why there is no room for a new state; empty if there is. Data and lock tables each have a reserve, so that
-     * neither keeps the other from being opened.
+     * neither keeps the other from being opened. The content of maps never stops a lock table: after a restart of a
+     * full cluster, all elections and roles are new.
      *
      * @param alikeBytes what the open states of its sort need without their content
      * @param allBytes the same for all open states, also those whose replicas have not started yet
      */
-    public synchronized Optional<String> refusalToOpen(final String group, final long alikeBytes, final long allBytes) {
+    public synchronized Optional<String> refusalToOpen(
+            final String group, final boolean holdsData, final long alikeBytes, final long allBytes) {
         final long bytes = emptyBytesOf(group);
         final long usedBytes = ledger.usedBytes() + Math.max(0, allBytes - emptyBytes);
-        return usedBytes + bytes <= limitBytes || alikeBytes + bytes <= reserves.bytes()
+        return (holdsData ? usedBytes : allBytes) + bytes <= limitBytes || alikeBytes + bytes <= reserves.bytes()
                 ? Optional.empty()
                 : Optional.of("the budget for replicated state has no room for " + Shown.text(titleOf(group))
                         + ", which is new and needs " + Fill.of(bytes) + ". All states together use "

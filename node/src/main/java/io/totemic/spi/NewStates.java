@@ -63,7 +63,7 @@ public final class NewStates {
         prepare();
         synchronized (this) {
             final Optional<String> refusal = budget.refusalToOpen(
-                            group, holdsData(group) ? dataBytes : tableBytes, dataBytes + tableBytes)
+                            group, holdsData(group), holdsData(group) ? dataBytes : tableBytes, dataBytes + tableBytes)
                     .or(() -> refusalOfName(group))
                     .filter(reason -> !mayExist(group));
             if (refusal.isEmpty() && holdsByGroup.merge(group, 1, Integer::sum) == 1) {

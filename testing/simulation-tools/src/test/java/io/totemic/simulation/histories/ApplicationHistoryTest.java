@@ -35,6 +35,15 @@ final class ApplicationHistoryTest {
         assertHolds(3, 5);
     }
 
+    /** New roles were refused because maps had filled the budget. */
+    @Test
+    void shouldOpenRolesInAFullCluster() {
+        Histories.drawn(HistoryKind.APPLICATION, OptionalInt.empty()).run(771087352960L, 1, outcome -> {
+            assertThat(outcome.violations()).isEmpty();
+            return true;
+        });
+    }
+
     /** The retries of bad jobs took the one job that a consumer gets after each rest. */
     @Test
     void shouldGiveShortJobsTheFreeSlotOfAConsumerThatRests() {

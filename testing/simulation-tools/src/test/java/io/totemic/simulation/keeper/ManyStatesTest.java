@@ -79,6 +79,21 @@ final class ManyStatesTest {
     }
 
     @SimulatedTest(nodes = 1, seeds = 1)
+    void shouldOpenMoreElectionsThanTheirReserveHoldsBesideAFullMap(final SimulatedCluster cluster) {
+        start(cluster);
+        final SharedMap<String, String> map = cluster.coordinator(1).map("full", String.class, String.class);
+        assertThatThrownBy(() -> IntStream.range(0, 500)
+                        .forEach(key -> cluster.await(map.put("k" + key, "x".repeat(10_000)), A_WHILE)))
+                .hasStackTraceContaining("FULL");
+
+        IntStream.range(0, 40).forEach(number -> LeaderElection.open(cluster.totemic(1), "office " + number));
+
+        assertThatThrownBy(() -> IntStream.range(40, 300)
+                        .forEach(number -> LeaderElection.open(cluster.totemic(1), "office " + number)))
+                .hasMessageContainingAll(REFUSAL);
+    }
+
+    @SimulatedTest(nodes = 1, seeds = 1)
     void shouldRefuseAStateWhoseNameTheRingHasNoRoomFor(final SimulatedCluster cluster) {
         final NodeServices node = NodeServices.of(cluster.start().awaitOneRing().totemic(1));
         node.budget().limitTo(1L << 30);
