@@ -204,6 +204,7 @@ final class Watchdog implements GapListener {
                         finding().sentence());
                 say(new ReplicaMessage.Stalled());
             }
+            case SAY_BACK -> say(new ReplicaMessage.Back());
             case STAND_ASIDE -> {
                 REPLICA.warn(
                         "{}: {}. The other replicas continue without it",

@@ -44,6 +44,15 @@ final class ApplicationHistoryTest {
         });
     }
 
+    /** A keeper's replica sent nothing after its block, so the others went on calling it sick. */
+    @Test
+    void shouldClearAnIdleReplicaThatWasBlockedWhileItWasNeeded() {
+        Histories.drawn(HistoryKind.APPLICATION, OptionalInt.empty()).run(517800055652L, 1, outcome -> {
+            assertThat(outcome.violations()).isEmpty();
+            return true;
+        });
+    }
+
     /** The retries of bad jobs took the one job that a consumer gets after each rest. */
     @Test
     void shouldGiveShortJobsTheFreeSlotOfAConsumerThatRests() {

@@ -41,6 +41,8 @@ public final class Vigil {
         LOOK,
         /** Multicast {@link ReplicaMessage.Stalled}. */
         SAY_STALLED,
+        /** Take that back by {@link ReplicaMessage.Back}, since a replica without callers may send nothing for long. */
+        SAY_BACK,
         /** Warn the users of the replica, acknowledge all its events, and multicast {@link ReplicaMessage.Aside}. */
         STAND_ASIDE
     }
@@ -216,6 +218,9 @@ public final class Vigil {
         steps = stepsNow;
         isStepKnown = true;
         if (isAnswered) {
+            if (isSaidStalled && !isOut()) {
+                out.add(Effect.SAY_BACK);
+            }
             isProbing = false;
             hasClients = false;
             isAwaited = false;

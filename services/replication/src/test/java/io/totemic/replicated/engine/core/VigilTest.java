@@ -158,6 +158,16 @@ final class VigilTest {
     }
 
     @Test
+    void shouldClearTheNameOfAReplicaThatAnswersAgain() {
+        deliver(OTHER, new ReplicaMessage.Overdue(List.of(SELF), false));
+        tick(20, 0, false);
+
+        vigil.onTick(true, 1, false, out);
+
+        assertThat(out.asList()).containsSubsequence(Effect.SAY_STALLED, Effect.SAY_BACK);
+    }
+
+    @Test
     void shouldLetABusyReplicaThrottleTheRingButNotABlockedOne() {
         vigil.onWindowFull(out);
         tick(20, 1, true);
