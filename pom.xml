@@ -142,6 +142,10 @@
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.4.1</awaitility.version>
+    <mockito.version>5.24.0</mockito.version>
+    <h2.version>2.5.252</h2.version>
+    <hikaricp.version>7.1.0</hikaricp.version>
+    <caffeine.version>3.3.1</caffeine.version>
     <jazzer.version>0.30.0</jazzer.version>
     <guava.version>33.8.0-jre</guava.version>
     <!-- Later versions print text of their own into the output of tests. -->

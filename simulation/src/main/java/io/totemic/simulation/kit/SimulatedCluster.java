@@ -432,11 +432,11 @@ public final class SimulatedCluster {
         if (calls < 1) {
             throw new IllegalArgumentException("calls is " + calls + ", must be at least 1");
         }
-        userCode().aim(process, calls);
+        userCode().aim().at(process, calls);
         try {
             return runFor(atMost);
         } finally {
-            userCode().aim(null, 0);
+            userCode().aim().at(null, 0);
         }
     }
 
@@ -692,6 +692,17 @@ public final class SimulatedCluster {
             throw new IllegalStateException("currentNode() is for code that runs on a node");
         }
         return process.node();
+    }
+
+    /**
+     * Closes this resource when the node or client whose code calls this ends, even in a crash, as the operating
+     * system closes a socket. Use it for the handles of fakes. The kit itself closes JDBC connections and file locks.
+     *
+     * @throws IllegalStateException if the caller is the test method
+     */
+    public <T extends AutoCloseable> T closeWithProcess(final T resource) {
+        userCode().handles().add(resource);
+        return resource;
     }
 
     // Actors of the test.

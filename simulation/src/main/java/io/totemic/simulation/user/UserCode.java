@@ -32,10 +32,12 @@ public final class UserCode implements AutoCloseable {
 
     final Strands strands;
     final Waits waits;
+    final Aim aim;
     final Exceptions exceptions;
     final Actors actors = new Actors();
 
     private final Loop loop;
+    private final Handles handles = new Handles(this);
     private final RunLog log;
     private final Findings findings;
     private final Conditions conditions;
@@ -58,7 +60,8 @@ public final class UserCode implements AutoCloseable {
         conditions = new Conditions(findings);
         pauses = new Pauses(loop);
         strands = new Strands(loop, pauses, findings, this::onTurn, strand -> onStep(strand.context, strand.name));
-        waits = new Waits(loop, strands, findings, log);
+        waits = new Waits(loop, strands, findings);
+        aim = new Aim(strands, log);
         exceptions = new Exceptions(findings);
         world = new VirtualWorld(this, loop, seed);
         world.begin();
@@ -85,6 +88,10 @@ public final class UserCode implements AutoCloseable {
 
     public Conditions conditions() {
         return conditions;
+    }
+
+    public Handles handles() {
+        return handles;
     }
 
     /** Records the steps from now on. */
@@ -226,6 +233,7 @@ public final class UserCode implements AutoCloseable {
         }
         if (context.isUser()) {
             lastOfUser = () -> name + " on " + context.name();
+            aim.onStep(context, name);
         }
     }
 
@@ -271,14 +279,14 @@ public final class UserCode implements AutoCloseable {
         return waits.hasThreads();
     }
 
-    /** From now on, the run halts when so many calls of this process have returned; null ends that. */
-    public void aim(final Owner owner, final int calls) {
-        waits.aim(owner, calls);
+    /** Where the next fault is to fall. */
+    public Aim aim() {
+        return aim;
     }
 
     /** Whether the loop must not begin another step. */
     public boolean isHalted() {
-        return findings.hasAny() || waits.hasHit();
+        return findings.hasAny() || aim.hasHit();
     }
 
     /** Code of a process may just have paused or crashed that process. */

@@ -191,6 +191,7 @@ final class VirtualWorld extends Seams {
 
     @Override
     protected void onReturn() {
+        code.aim.onReturn();
         code.waits.onReturn();
     }
 

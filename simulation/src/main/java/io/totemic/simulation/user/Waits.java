@@ -24,19 +24,14 @@ final class Waits {
     private final Loop loop;
     private final Strands strands;
     private final Findings findings;
-    private final RunLog log;
     private UserCode.TestWait testWait;
     private boolean hasThreads;
-    private Owner aimedAt;
-    private int callsToAim;
-    private boolean hasHit;
     private long realWaitsNs;
 
-    Waits(final Loop loop, final Strands strands, final Findings findings, final RunLog log) {
+    Waits(final Loop loop, final Strands strands, final Findings findings) {
         this.loop = loop;
         this.strands = strands;
         this.findings = findings;
-        this.log = log;
     }
 
     void letTestWaitBy(final UserCode.TestWait newTestWait) {
@@ -151,35 +146,14 @@ final class Waits {
         }
     }
 
-    /** From now on, the run halts when so many calls of this process have returned; null ends that. */
-    void aim(final Owner owner, final int calls) {
-        aimedAt = owner;
-        callsToAim = calls;
-        hasHit = false;
-    }
-
-    boolean hasHit() {
-        return hasHit;
-    }
-
     /** A method of Totemic returns. */
-    @SuppressWarnings("ReferenceEquality") // the same object is meant
     void onReturn() {
-        if (!strands.canWait()) {
-            return;
-        }
-        final Strand self = strands.current();
-        final boolean isAimedAt = aimedAt != null && aimedAt == self.context.owner();
-        final boolean isPolling = hasThreads && ++self.calls > CALLS_MAX;
-        if ((isAimedAt || isPolling) && Frames.isReturningToUser() && mayHandBack()) {
-            if (isAimedAt && --callsToAim == 0) {
-                aimedAt = null;
-                hasHit = true;
-                log.add(self.context.owner(), RunLog.Kind.HOLDER, "has just returned from " + Frames.lastCall());
-                strands.await(null, 1, true);
-            } else if (isPolling) {
-                strands.await(null, POLL_NS, true);
-            }
+        if (strands.canWait()
+                && hasThreads
+                && ++strands.current().calls > CALLS_MAX
+                && Frames.isReturningToUser()
+                && mayHandBack()) {
+            strands.await(null, POLL_NS, true);
         }
     }
 
@@ -191,7 +165,7 @@ final class Waits {
     }
 
     /** Another thread that needed the same monitor would fail the test. */
-    private static boolean mayHandBack() {
+    static boolean mayHandBack() {
         final long[] self = {Thread.currentThread().threadId()};
         return !Frames.isInitialising()
                 && ManagementFactory.getThreadMXBean()
