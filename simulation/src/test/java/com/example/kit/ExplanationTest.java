@@ -253,6 +253,23 @@ final class ExplanationTest {
     }
 
     @Test
+    void shouldNameTheFirstLineThatDiffers() {
+        final AtomicInteger orders = new AtomicInteger();
+
+        assertThat(failureOf(cluster -> cluster.await(
+                        cluster.startThread(1, "shop", totemic -> {
+                            final String key = "order-" + orders.incrementAndGet();
+                            System.out.println("takes " + key);
+                            totemic.map("orders", String.class, String.class)
+                                    .asMap()
+                                    .put(key, "tea");
+                        }),
+                        ofSeconds(30))))
+                .containsPattern("in the first run:  [\\d.]+ s  node 1 +\\| takes order-1\n")
+                .containsPattern("in the second run: [\\d.]+ s  node 1 +\\| takes order-2\n");
+    }
+
+    @Test
     void shouldSeeAViolationThatLastsForOneStep() {
         assertThat(failureOf(cluster -> {
                     final AtomicInteger inside = new AtomicInteger();

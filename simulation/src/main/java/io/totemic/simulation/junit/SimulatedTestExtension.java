@@ -9,22 +9,19 @@ import io.totemic.simulation.ClusterSettings;
 import io.totemic.simulation.kit.SeedRun;
 import io.totemic.simulation.kit.SeedSeries;
 import io.totemic.simulation.kit.Seeds;
-import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.simulation.kit.SimulationFailure;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.AfterEachCallback;
-import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.jupiter.api.extension.InvocationInterceptor;
-import org.junit.jupiter.api.extension.ParameterContext;
-import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
+import org.junit.jupiter.api.extension.TestWatcher;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /** Runs methods that are annotated with {@link SimulatedTest}. */
@@ -41,6 +38,9 @@ public final class SimulatedTestExtension implements TestTemplateInvocationConte
 
     @Override
     public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(final ExtensionContext context) {
+        if (TestRepetition.CURRENT.isBound()) {
+            return Stream.of(new Repeated(TestRepetition.CURRENT.get().run()));
+        }
         final SimulatedTest test = AnnotationSupport.findAnnotation(context.getTestMethod(), SimulatedTest.class)
                 .orElseThrow();
         final String name = context.getRequiredTestClass().getSimpleName() + "."
@@ -50,9 +50,9 @@ public final class SimulatedTestExtension implements TestTemplateInvocationConte
         context.getStore(NAMESPACE).put(Runs.class, runs);
         final List<TestTemplateInvocationContext> invocations = new ArrayList<>();
         for (final long seed : Seeds.selected(test.from(), test.seeds())) {
-            invocations.add(new SeedInvocation(runs, seed, false));
+            invocations.add(new Reported(runs, seed, false));
             if (invocations.size() == 1) {
-                invocations.add(new SeedInvocation(runs, seed, true));
+                invocations.add(new Reported(runs, seed, true));
             }
         }
         runs.left = invocations.size();
@@ -73,7 +73,8 @@ public final class SimulatedTestExtension implements TestTemplateInvocationConte
     }
 
     /** State that all runs of one test share. JUnit closes it after the test. */
-    private static final class Runs implements AutoCloseable {
+    @SuppressWarnings("deprecation") // JUnit 5.12 closes only a CloseableResource, and JUnit 6 asks for AutoCloseable.
+    private static final class Runs implements AutoCloseable, ExtensionContext.Store.CloseableResource {
         private final SeedSeries series;
         private int left;
         private boolean hasFailed;
@@ -88,15 +89,15 @@ public final class SimulatedTestExtension implements TestTemplateInvocationConte
         }
     }
 
-    private static final class SeedInvocation
-            implements TestTemplateInvocationContext, ParameterResolver, InvocationInterceptor, AfterEachCallback {
+    /** A seed that JUnit reports as a test. */
+    private static final class Reported extends SeedInvocation implements AfterEachCallback, TestWatcher {
         private final Runs runs;
         private final long seed;
         private final boolean isAgain;
-        private final TestRepetition repetition = new TestRepetition();
         private SeedRun run;
+        private SimulationFailure failure;
 
-        private SeedInvocation(final Runs runs, final long seed, final boolean isAgain) {
+        private Reported(final Runs runs, final long seed, final boolean isAgain) {
             this.runs = runs;
             this.seed = seed;
             this.isAgain = isAgain;
@@ -105,50 +106,6 @@ public final class SimulatedTestExtension implements TestTemplateInvocationConte
         @Override
         public String getDisplayName(final int invocationIndex) {
             return "seed " + seed + (isAgain ? " again" : "");
-        }
-
-        @Override
-        public List<Extension> getAdditionalExtensions() {
-            return List.of(this);
-        }
-
-        @Override
-        public boolean supportsParameter(final ParameterContext parameter, final ExtensionContext context) {
-            return parameter.getParameter().getType() == SimulatedCluster.class;
-        }
-
-        @Override
-        public SimulatedCluster resolveParameter(final ParameterContext parameter, final ExtensionContext context) {
-            return repetition.cluster().orElseGet(() -> run().cluster());
-        }
-
-        @Override
-        public void interceptBeforeEachMethod(
-                final Invocation<Void> invocation,
-                final ReflectiveInvocationContext<Method> method,
-                final ExtensionContext context)
-                throws Throwable {
-            repetition.addSetUp(method.getExecutable());
-            proceed(invocation, method);
-        }
-
-        @Override
-        public void interceptAfterEachMethod(
-                final Invocation<Void> invocation,
-                final ReflectiveInvocationContext<Method> method,
-                final ExtensionContext context)
-                throws Throwable {
-            proceed(invocation, method);
-        }
-
-        /** A method without the cluster may set up something real, such as a database. */
-        private void proceed(final Invocation<Void> invocation, final ReflectiveInvocationContext<Method> method)
-                throws Throwable {
-            if (method.getArguments().stream().anyMatch(SimulatedCluster.class::isInstance)) {
-                run().inVirtualTime(invocation::proceed);
-            } else {
-                invocation.proceed();
-            }
         }
 
         @Override
@@ -168,7 +125,8 @@ public final class SimulatedTestExtension implements TestTemplateInvocationConte
                     throw thrown;
                 }
                 runs.hasFailed = true;
-                throw runs.series.explain(run(), thrown, cluster -> repetition.run(context, cluster));
+                failure = run.fail(thrown);
+                throw failure;
             }
             if (runs.left == 0) {
                 runs.series.requireReached();
@@ -180,10 +138,50 @@ public final class SimulatedTestExtension implements TestTemplateInvocationConte
             runs.series.endRun();
         }
 
-        private SeedRun run() {
+        /**
+         * JUnit calls this before it reports the failure, but after the test and all extensions have cleaned up. So a
+         * repetition meets no open session of Mockito, no transaction, and no port that is still bound.
+         */
+        @Override
+        public void testFailed(final ExtensionContext context, final Throwable cause) {
+            if (failure != null) {
+                runs.series.explain(run, new TestRepetition(context.getParent().orElseThrow()));
+            }
+        }
+
+        @Override
+        SeedRun run() {
             if (run == null) {
                 run = runs.series.begin(seed);
             }
+            return run;
+        }
+    }
+
+    /** The only invocation that the launcher of a {@link TestRepetition} sees. */
+    private static final class Repeated extends SeedInvocation implements AfterEachCallback {
+        private final SeedRun run;
+
+        private Repeated(final SeedRun run) {
+            this.run = run;
+        }
+
+        @Override
+        public void interceptTestTemplateMethod(
+                final Invocation<Void> invocation,
+                final ReflectiveInvocationContext<Method> method,
+                final ExtensionContext context)
+                throws Throwable {
+            run.repeat(invocation::proceed);
+        }
+
+        @Override
+        public void afterEach(final ExtensionContext context) {
+            run.endThreads();
+        }
+
+        @Override
+        SeedRun run() {
             return run;
         }
     }

@@ -4,87 +4,160 @@
  */
 package io.totemic.simulation.junit;
 
-import io.totemic.simulation.kit.SimulatedCluster;
-import java.lang.reflect.Field;
-import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
+import io.totemic.simulation.kit.SeedRun;
+import io.totemic.simulation.kit.SeedSeries;
+import java.io.IOException;
+import java.net.URL;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Enumeration;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import java.util.Set;
+import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.platform.commons.support.AnnotationSupport;
-import org.junit.platform.commons.support.HierarchyTraversalMode;
-import org.junit.platform.commons.support.ReflectionSupport;
+import org.junit.platform.engine.ConfigurationParameters;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.EngineFilter;
+import org.junit.platform.launcher.LauncherDiscoveryRequest;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.core.LauncherConfig;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
 
 /**
- * Repeats a test that has failed, on a new instance of its class and without JUnit's report, which would show each
- * attempt to shrink its faults as a test.
+ * Repeats a test that has failed with a launcher of its own, so that JUnit gives it fresh instances and extensions.
+ * That launcher has none of the listeners of the build tool or IDE, which would report each repetition as a test.
  */
-final class TestRepetition {
+final class TestRepetition implements SeedSeries.Runner {
 
-    private final List<Method> setUp = new ArrayList<>();
-    private SimulatedCluster cluster;
+    /** The repetition that this thread is running. */
+    record Current(SeedRun run, SharedState shared) {}
 
-    void addSetUp(final Method method) {
-        setUp.add(method);
+    static final ScopedValue<Current> CURRENT = ScopedValue.newInstance();
+
+    private static final String DETECTION = "junit.jupiter.extensions.autodetection.";
+
+    private final ExtensionContext template;
+    private final SharedState shared;
+    private final ClassLoader loader;
+
+    /** {@code template} is the context of the test method, which outlives those of its seeds. */
+    TestRepetition(final ExtensionContext template) {
+        this.template = template;
+        shared = new SharedState(template);
+        final boolean detects = template.getConfigurationParameter(DETECTION + "enabled", Boolean::parseBoolean)
+                .orElse(false);
+        loader = new WithRepeatedClass(Thread.currentThread().getContextClassLoader(), detects);
     }
 
-    /** The cluster of the repetition that is running. */
-    Optional<SimulatedCluster> cluster() {
-        return Optional.ofNullable(cluster);
-    }
-
-    void run(final ExtensionContext context, final SimulatedCluster other) throws IllegalAccessException {
-        cluster = other;
-        final List<Object> instances = new ArrayList<>();
+    @Override
+    public Optional<String> obstacle() {
         try {
-            for (final Object original : context.getRequiredTestInstances().getAllInstances()) {
-                final Object outer = instances.isEmpty() ? null : instances.get(0);
-                final Object fresh = context.getExecutableInvoker()
-                        .invoke(original.getClass().getDeclaredConstructors()[0], outer);
-                copyInjected(original, fresh);
-                instances.add(0, fresh);
-            }
-            setUp.forEach(method -> invoke(context, method, instances));
-            invoke(context, context.getRequiredTestMethod(), instances);
+            Class.forName("org.junit.platform.launcher.core.LauncherFactory");
+        } catch (final ClassNotFoundException absent) {
+            return Optional.of("JUnit's launcher is not on the class path. Add the test dependency"
+                    + " org.junit.platform:junit-platform-launcher");
+        }
+        return shared.closedAtTheEnd()
+                .map(field -> "a repetition would close the field " + field.getName() + " of "
+                        + field.getDeclaringClass().getSimpleName()
+                        + ", which all tests of that class share. Give each test its own, or start it in @BeforeAll");
+    }
+
+    @Override
+    public void repeat(final SeedRun run) throws Throwable {
+        final Thread thread = Thread.currentThread();
+        final ClassLoader before = thread.getContextClassLoader();
+        final List<Throwable> problems = new ArrayList<>();
+        thread.setContextClassLoader(loader);
+        try {
+            ScopedValue.where(CURRENT, new Current(run, shared)).run(() -> Launch.of(template, problems));
         } finally {
-            tearDown(context, instances);
-            cluster = null;
+            thread.setContextClassLoader(before);
+            shared.restore();
+        }
+        if (!run.hasEnded()) {
+            throw problems.isEmpty() ? new IllegalStateException("JUnit has skipped it") : problems.getFirst();
         }
     }
 
-    /** Other extensions have set the fields with annotations, such as {@code @TempDir} or {@code @Autowired}. */
-    private static void copyInjected(final Object original, final Object fresh) throws IllegalAccessException {
-        for (final Field field : ReflectionSupport.findFields(
-                original.getClass(),
-                any -> any.getAnnotations().length > 0 && !Modifier.isStatic(any.getModifiers()),
-                HierarchyTraversalMode.TOP_DOWN)) {
-            field.setAccessible(true);
-            if (field.get(fresh) == null) {
-                field.set(fresh, field.get(original));
-            }
+    /** Only this class needs the launcher, so the others can be loaded without it. */
+    private record Launch(ExtensionContext template, List<Throwable> problems)
+            implements ConfigurationParameters, TestExecutionListener {
+
+        static void of(final ExtensionContext template, final List<Throwable> problems) {
+            final Launch launch = new Launch(template, problems);
+            LauncherFactory.create(LauncherConfig.builder()
+                            .enableLauncherSessionListenerAutoRegistration(false)
+                            .enableLauncherDiscoveryListenerAutoRegistration(false)
+                            .enablePostDiscoveryFilterAutoRegistration(false)
+                            .enableTestExecutionListenerAutoRegistration(false)
+                            .build())
+                    .execute(launch.request(), launch);
+        }
+
+        private LauncherDiscoveryRequest request() {
+            // A suite puts its own segments before those of the engine.
+            final String id = template.getUniqueId();
+            return LauncherDiscoveryRequestBuilder.request()
+                    .selectors(DiscoverySelectors.selectUniqueId(id.substring(id.lastIndexOf("[engine:"))))
+                    .filters(EngineFilter.includeEngines("junit-jupiter"))
+                    .parentConfigurationParameters(this)
+                    .configurationParameter("junit.jupiter.execution.parallel.enabled", "false")
+                    .configurationParameter("junit.jupiter.tempdir.cleanup.mode.default", "always")
+                    .configurationParameter("junit.platform.output.capture.stdout", "false")
+                    .configurationParameter("junit.platform.output.capture.stderr", "false")
+                    .configurationParameter(DETECTION + "enabled", "true")
+                    .configurationParameter(
+                            DETECTION + "include",
+                            get(DETECTION + "include")
+                                    .map(patterns -> patterns + "," + RepeatedClass.class.getName())
+                                    .orElse("*"))
+                    .build();
+        }
+
+        @Override
+        public Optional<String> get(final String key) {
+            return template.getConfigurationParameter(key);
+        }
+
+        @Override
+        public Optional<Boolean> getBoolean(final String key) {
+            return get(key).map(Boolean::parseBoolean);
+        }
+
+        /** A context does not list its keys. */
+        @Override
+        public Set<String> keySet() {
+            return Set.of();
+        }
+
+        @Override
+        public void executionFinished(final TestIdentifier test, final TestExecutionResult result) {
+            result.getThrowable().ifPresent(problems::add);
         }
     }
 
-    private static void invoke(final ExtensionContext context, final Method method, final List<Object> instances) {
-        final Object target = instances.stream()
-                .filter(method.getDeclaringClass()::isInstance)
-                .findFirst()
-                .orElseThrow();
-        context.getExecutableInvoker().invoke(method, target);
-    }
+    /** Only as a service can an extension be added to a class from outside. No other launcher must find this one. */
+    private static final class WithRepeatedClass extends ClassLoader {
+        private final boolean hasOthers;
 
-    private static void tearDown(final ExtensionContext context, final List<Object> instances) {
-        for (final Object instance : instances) {
-            for (final Method method : AnnotationSupport.findAnnotatedMethods(
-                    instance.getClass(), AfterEach.class, HierarchyTraversalMode.BOTTOM_UP)) {
-                try {
-                    context.getExecutableInvoker().invoke(method, instance);
-                } catch (final Exception | AssertionError ignored) {
-                    // The question is only whether the test method fails as it did.
-                }
+        WithRepeatedClass(final ClassLoader parent, final boolean hasOthers) {
+            super(parent);
+            this.hasOthers = hasOthers;
+        }
+
+        @Override
+        public Enumeration<URL> getResources(final String name) throws IOException {
+            if (!name.equals("META-INF/services/" + Extension.class.getName())) {
+                return super.getResources(name);
             }
+            final List<URL> services = hasOthers ? Collections.list(super.getResources(name)) : new ArrayList<>();
+            services.addFirst(RepeatedClass.class.getResource("repetition.services"));
+            return Collections.enumeration(services);
         }
     }
 }

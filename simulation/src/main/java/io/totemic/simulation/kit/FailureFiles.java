@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Writes the timeline and the diagram of a failed run. */
-record FailureFiles(String test, SimulatedCluster cluster, SimulationFailure failure) {
+record FailureFiles(String test, FailedRun run) {
 
     /** The diagram shows this much before the first fault. */
     private static final Duration LEAD = Duration.ofMillis(500);
@@ -31,8 +31,9 @@ record FailureFiles(String test, SimulatedCluster cluster, SimulationFailure fai
     /** Returns the lines of the failure message that name the files. */
     String write() {
         final List<RunLog.Line> lines =
-                cluster.anyUserCode().orElseThrow().log().lines();
-        final String name = test.replaceAll("[^\\w.-]+", "_") + "-seed-" + cluster.seed();
+                cluster().anyUserCode().orElseThrow().log().lines();
+        final String name =
+                test.replaceAll("[^\\w.-]+", "_") + "-seed-" + cluster().seed();
         try {
             final Path folder = Files.createDirectories(folder()).toAbsolutePath();
             return "timeline: " + Files.write(folder.resolve(name + ".txt"), timeline(lines)) + "\ndiagram:  "
@@ -50,21 +51,17 @@ record FailureFiles(String test, SimulatedCluster cluster, SimulationFailure fai
                 .resolve("totemic-failures");
     }
 
-    /** The message without its first line, which says how to replay the seed with all its faults. */
-    List<String> what() {
-        return failure.getMessage()
-                .lines()
-                .skip(1)
-                .takeWhile(line -> !line.startsWith("seed " + cluster.seed() + ", after"))
-                .toList();
+    private SimulatedCluster cluster() {
+        return run.cluster();
     }
 
     private List<String> timeline(final List<RunLog.Line> lines) {
-        final List<String> text = new ArrayList<>(List.of(test + ", seed " + cluster.seed(), ""));
-        text.addAll(what());
-        for (final InjectedFaults.Injection injection : cluster.faults().injections()) {
+        final List<String> text =
+                new ArrayList<>(List.of(test + ", seed " + cluster().seed(), ""));
+        text.addAll(run.what());
+        for (final InjectedFaults.Injection injection : cluster().faults().injections()) {
             text.addAll(List.of("", "In place of injectFaults:"));
-            injection.statements(cluster.all()).forEach(statement -> text.add("    " + statement));
+            injection.statements(cluster().all()).forEach(statement -> text.add("    " + statement));
         }
         text.addAll(List.of(
                 "",
@@ -73,26 +70,26 @@ record FailureFiles(String test, SimulatedCluster cluster, SimulationFailure fai
                         + " takeover delay is over.",
                 ""));
         lines.forEach(line -> text.add(line.toString()));
-        text.add(new RunLog.Line(0, cluster.now().toNanos(), "test", 0, RunLog.Kind.FAULT, "FAILS").toString());
+        text.add(new RunLog.Line(0, run.at().toNanos(), "test", 0, RunLog.Kind.FAULT, "FAILS").toString());
         return text;
     }
 
     private String diagram(final List<RunLog.Line> lines) {
         final Story story = new Story(
-                test + ", seed " + cluster.seed(),
-                cluster.trace(),
-                cluster.applied(),
-                cluster.healedAtNs(),
-                what(),
+                test + ", seed " + cluster().seed(),
+                cluster().trace(),
+                run.applied(),
+                cluster().healedAtNs(),
+                run.what(),
                 "",
                 remarks(lines));
-        final long firstFaultNs = cluster.applied().stream()
+        final long firstFaultNs = run.applied().stream()
                 .filter(step -> !(step.action() instanceof Action.Start))
                 .mapToLong(step -> Math.max(0, step.atNs() - LEAD.toNanos()))
                 .findFirst()
                 .orElse(0);
         return new SpaceTimeDiagram(story)
-                .between(Duration.ofNanos(firstFaultNs), cluster.now())
+                .between(Duration.ofNanos(firstFaultNs), run.at())
                 .svg();
     }
 

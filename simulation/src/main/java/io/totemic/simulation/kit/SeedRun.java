@@ -7,8 +7,10 @@ package io.totemic.simulation.kit;
 import io.totemic.annotation.InternalApi;
 import io.totemic.simulation.ClusterSettings;
 import io.totemic.simulation.DrivenSimulation;
+import io.totemic.simulation.user.RunLog;
 import io.totemic.simulation.user.StepLog;
 import io.totemic.simulation.user.UserCode;
+import java.util.List;
 import java.util.Optional;
 
 /** One run of a test with one seed. Used by test runners; tests see only the cluster. */
@@ -23,7 +25,10 @@ public final class SeedRun {
     private final long seed;
     private final SimulatedCluster cluster;
     private Optional<StepLog> steps = Optional.empty();
+    private List<RunLog.Line> timeline = List.of();
     private String hash;
+    private boolean hasEnded;
+    private FailedRun failed;
 
     /** Begins a run with this seed. */
     public SeedRun(final DrivenSimulation simulation, final long seed, final ClusterSettings settings) {
@@ -54,6 +59,9 @@ public final class SeedRun {
     public String finish() {
         cluster.check();
         hash = cluster.hash();
+        if (steps.isPresent()) {
+            timeline = cluster.anyUserCode().orElseThrow().log().lines();
+        }
         cluster.checkWaits();
         return hash;
     }
@@ -69,6 +77,49 @@ public final class SeedRun {
                         what + cluster.failure(thrown.toString(), null).getMessage(), thrown);
     }
 
+    /** Notes that the run has failed at this moment, and returns its {@link #failure}. */
+    public SimulationFailure fail(final Throwable thrown) {
+        // Ending the run lets its threads print and throw, which is no part of the story.
+        cluster.anyUserCode().ifPresent(code -> code.log().close());
+        failed = new FailedRun(
+                cluster,
+                failure(thrown),
+                FailureKind.of(thrown),
+                cluster.now(),
+                cluster.hash(),
+                List.copyOf(cluster.applied()));
+        return failed.failure();
+    }
+
+    /** Runs the test method and the checkers of a repetition. Notes what they throw, and throws it on. */
+    public void repeat(final Part test) throws Throwable {
+        try {
+            inVirtualTime(() -> {
+                test.run();
+                finish();
+            });
+        } catch (final Throwable thrown) {
+            fail(thrown);
+            throw thrown;
+        } finally {
+            hasEnded = true;
+        }
+    }
+
+    /** Whether {@link #repeat} has come to its end. */
+    public boolean hasEnded() {
+        return hasEnded;
+    }
+
+    /** Ends the threads of the run, before the test runner takes away what they use. */
+    public void endThreads() {
+        cluster.anyUserCode().ifPresent(UserCode::close);
+    }
+
+    Optional<FailedRun> failed() {
+        return Optional.ofNullable(failed);
+    }
+
     /**
      * Requires that this run was identical to an earlier one of its seed.
      *
@@ -78,11 +129,12 @@ public final class SeedRun {
         if (!first.hash.equals(hash)) {
             throw new SimulationFailure(
                     "seed " + seed + " was run twice with different results, so a failure could not be replayed.\n"
-                            + steps.map(second -> first.steps.orElseThrow().firstDifferenceTo(second) + "\n")
+                            + steps.map(second -> RunDifference.inTimelines(first.timeline, timeline)
+                                            + first.steps.orElseThrow().firstDifferenceTo(second) + "\n")
                                     .orElse("Without the agent, the system clock and random numbers differ too.\n")
                             + "Usual causes: static or shared state that outlives a run; iteration over a HashMap or"
-                            + " HashSet of objects with identity hash codes; SecureRandom; files, sockets and threads"
-                            + " outside of the simulation",
+                            + " HashSet of objects with identity hash codes; files, sockets and threads outside of the"
+                            + " simulation",
                     null);
         }
     }

@@ -10,6 +10,7 @@ import io.totemic.simulation.DrivenSimulation;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -20,6 +21,17 @@ public final class SeedSeries implements AutoCloseable {
     /** Runs the whole test once more, on another cluster. */
     public interface Repetition {
         void run(SimulatedCluster cluster) throws Throwable;
+    }
+
+    /** A test runner that can repeat a test. */
+    public interface Runner {
+        /** Sets the test up, passes its method to {@link SeedRun#repeat}, and cleans up. */
+        void repeat(SeedRun run) throws Throwable;
+
+        /** Why the test cannot be repeated, with the remedy. */
+        default Optional<String> obstacle() {
+            return Optional.empty();
+        }
     }
 
     /** By these, JUnit and ScalaTest end a test that has neither passed nor failed. */
@@ -102,12 +114,20 @@ public final class SeedSeries implements AutoCloseable {
 
     /** The failure to throw in place of what a run has thrown. Repeats the test to find the faults that matter. */
     public SimulationFailure explain(final SeedRun run, final Throwable thrown, final Repetition repetition) {
-        final SimulationFailure failure = run.failure(thrown);
-        if (run.cluster().anyUserCode().isEmpty()) {
-            return failure;
+        final SimulationFailure failure = run.fail(thrown);
+        endRun();
+        explain(run, other -> other.repeat(() -> repetition.run(other.cluster())));
+        return failure;
+    }
+
+    /** Adds the faults that matter and the files to the message of what {@link SeedRun#fail} has returned. */
+    public void explain(final SeedRun run, final Runner runner) {
+        final FailedRun failed = run.failed().orElseThrow();
+        if (run.cluster().anyUserCode().isPresent()) {
+            final Explanation explanation = new Explanation(test, settings, runner, failed);
+            final boolean hasPassedBefore = begun == 2 && first != null;
+            failed.failure().explain(hasPassedBefore ? explanation.ofSecondRun() : explanation.withFewestFaults());
         }
-        final String story = new Explanation(test, settings, repetition).of(run, thrown);
-        return new SimulationFailure(failure.getMessage() + "\n" + story, failure.getCause());
     }
 
     @Override

@@ -8,7 +8,19 @@ package io.totemic.simulation.kit;
 public final class SimulationFailure extends AssertionError {
     private static final long serialVersionUID = 1L;
 
+    private String explanation = "";
+
     SimulationFailure(final String message, final Throwable cause) {
         super(message, cause);
+    }
+
+    /** A test is repeated only after it has thrown this and cleaned up, so the explanation comes later. */
+    void explain(final String text) {
+        explanation = "\n" + text;
+    }
+
+    @Override
+    public String getMessage() {
+        return super.getMessage() + explanation;
     }
 }

@@ -13,9 +13,6 @@ import io.totemic.protocol.group.MemberEvent;
 import io.totemic.simulation.check.MessageId;
 import io.totemic.simulation.check.Trace;
 import io.totemic.simulation.kit.SimulatedCluster;
-import io.totemic.simulation.schedule.FaultProfile;
-import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +20,6 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests that {@link SimulatedTestExtensionTest} runs. The build does not run them by themselves, since the class is not
@@ -35,16 +31,9 @@ final class Samples {
 
     static final List<String> RUNS = new ArrayList<>();
 
-    @TempDir
-    Path folder;
-
-    private final List<NodeId> started = new ArrayList<>();
-    private boolean isSetUp;
-
     @BeforeEach
     void begin(final SimulatedCluster cluster) {
         RUNS.add("begins " + cluster.seed());
-        isSetUp = true;
     }
 
     @SimulatedTest(nodes = 2, seeds = 3, from = 5)
@@ -63,8 +52,7 @@ final class Samples {
     @SimulatedTest(nodes = 1, seeds = 2)
     void drawsLots(final SimulatedCluster cluster) {
         cluster.start().awaitOneRing();
-        final byte[] lots = new byte[16];
-        new SecureRandom().nextBytes(lots);
+        final byte[] lots = {(byte) RUNS.size()};
         cluster.await(
                 cluster.totemic(1)
                         .joinBytes("lots", cluster.probe(MemberEvent.class).ref())
@@ -141,15 +129,6 @@ final class Samples {
     @SimulatedTest(nodes = 1, totem = "token 500")
     void isBadlySet(final SimulatedCluster cluster) {
         cluster.start();
-    }
-
-    @SimulatedTest(nodes = 2, seeds = 2)
-    void failsAfterARestart(final SimulatedCluster cluster) {
-        cluster.start().openOnEach(node -> started.add(node.self()));
-        cluster.injectFaults(FaultProfile.CRASHES, SECOND.multipliedBy(3));
-        assertThat(isSetUp && folder != null && started.size() > 2)
-                .as("has restarted")
-                .isFalse();
     }
 
     @SimulatedTest(nodes = 1, seeds = 2)

@@ -71,25 +71,17 @@ final class SimulatedTestExtensionTest {
     }
 
     @Test
-    void shouldNoticeRandomnessThatIsNotOfTheSeed() {
+    void shouldNoticeMessagesThatDoNotFollowFromTheSeed() {
         final Events events = run("drawsLots");
 
         events.assertStatistics(stats -> stats.started(2).succeeded(1).failed(1));
-        assertFailedWith(events, text -> text.contains("seed 1 was run twice") && text.contains("SecureRandom"));
+        assertFailedWith(
+                events, text -> text.contains("seed 1 was run twice") && text.contains("static or shared state"));
     }
 
     @Test
     void shouldOfferRandomnessThatIsOfTheSeed() {
         run("drawsLotsOfTheSeed").assertStatistics(stats -> stats.started(3).succeeded(3));
-    }
-
-    @Test
-    void shouldShrinkTheFaultsOnNewInstancesThatAreSetUp() {
-        final Events events = run("failsAfterARestart");
-
-        events.assertStatistics(stats -> stats.started(1).failed(1));
-        assertFailedWith(
-                events, text -> text.contains("with 1 of its") && text.contains("Samples.failsAfterARestart-seed"));
     }
 
     @Test
