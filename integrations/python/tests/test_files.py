@@ -4,7 +4,9 @@
 
 from __future__ import annotations
 
+import contextlib
 import pathlib
+import ssl
 import subprocess
 import tempfile
 import unittest
@@ -15,6 +17,16 @@ from totemic._files import Trust, lines_of
 def certificate(name: str) -> str:
     command = f"openssl req -x509 -newkey ed25519 -nodes -subj /CN={name} -keyout /dev/null"
     return subprocess.run(command.split(), capture_output=True, check=True, text=True).stdout
+
+
+def shake_hands(client: ssl.SSLContext, server: ssl.SSLContext) -> None:
+    """Runs until the client has accepted the certificate of the server, or raises its refusal."""
+    up, down = ssl.MemoryBIO(), ssl.MemoryBIO()
+    near = client.wrap_bio(down, up, server_hostname="keeper")
+    for end in (near, server.wrap_bio(up, down, server_side=True)):
+        with contextlib.suppress(ssl.SSLWantReadError):
+            end.do_handshake()
+    near.do_handshake()
 
 
 class FilesTest(unittest.TestCase):
@@ -38,6 +50,22 @@ class FilesTest(unittest.TestCase):
         self.assertRaisesRegex(ValueError, "damaged", Trust(self.file).context)
         self.file.write_text(certificate("two"))
         self.assertIn("two", str(trust.context().get_ca_certs()[0]["subject"]))
+
+    def test_any_certificate_of_the_chain_can_be_the_trusted_one(self) -> None:
+        folder = self.file.parent
+        for name, issuer in (("root", ""), ("middle", "root"), ("keeper", "middle"), ("sibling", "middle")):
+            command = f"openssl req -x509 -newkey ed25519 -nodes -subj /CN={name} -keyout {name}.key -out {name}.pem"
+            command += f" -addext subjectAltName=DNS:{name}"
+            command += f" -CA {issuer}.pem -CAkey {issuer}.key" if issuer else ""
+            subprocess.run(command.split(), capture_output=True, check=True, cwd=folder)
+        self.file.write_text((folder / "keeper.pem").read_text() + (folder / "middle.pem").read_text())
+        server = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        server.load_cert_chain(self.file, folder / "keeper.key")
+        for name in ("root", "middle", "keeper"):
+            with self.subTest(name):
+                shake_hands(Trust(folder / f"{name}.pem").context(), server)
+        with self.assertRaises(ssl.SSLCertVerificationError):
+            shake_hands(Trust(folder / "sibling.pem").context(), server)
 
     def test_comments_and_encodings_hide_no_token(self) -> None:
         for encoding in ("utf-8-sig", "utf-16", "utf-16-be"):

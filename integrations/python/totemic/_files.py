@@ -69,6 +69,9 @@ class Trust:
         context.check_hostname = checks_name
         # Since Python 3.13, the default refuses the self-signed certificates that openssl makes.
         context.verify_flags &= ~ssl.VERIFY_X509_STRICT
+        # Before Python 3.13, the default trusts only a root, and no other certificate of the CA file. Python 3.9 has
+        # no name for OpenSSL's flag.
+        context.verify_flags |= getattr(ssl, "VERIFY_X509_PARTIAL_CHAIN", 0x80000)
         return context
 
     def _certificates_in(self, content: bytes) -> bytes:
