@@ -5,6 +5,7 @@
   <version>1</version>
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <argLine>--add-opens java.base/jdk.internal.misc=ALL-UNNAMED</argLine>
   </properties>
   <dependencies>
     <dependency>
@@ -53,9 +54,6 @@
         <groupId>org.scalatest</groupId>
         <artifactId>scalatest-maven-plugin</artifactId>
         <version>2.2.0</version>
-        <configuration>
-          <argLine>--add-opens java.base/jdk.internal.misc=ALL-UNNAMED</argLine>
-        </configuration>
         <executions>
           <execution><goals><goal>test</goal></goals></execution>
         </executions>

@@ -6,6 +6,7 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <argLine>--add-opens java.base/jdk.internal.misc=ALL-UNNAMED</argLine>
   </properties>
   <dependencies>
     <dependency>
@@ -41,9 +42,6 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.7.0</version>
-        <configuration>
-          <argLine>--add-opens java.base/jdk.internal.misc=ALL-UNNAMED</argLine>
-        </configuration>
       </plugin>
     </plugins>
   </build>
