@@ -5,6 +5,7 @@
 package io.totemic.membership;
 
 import io.totemic.files.FileFailures;
+import io.totemic.files.FolderSyncException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
@@ -23,6 +24,9 @@ public final class StateFileException extends UncheckedIOException {
     }
 
     private static String remedyFor(final IOException cause) {
+        if (cause instanceof FolderSyncException) {
+            return FolderSyncException.REMEDY;
+        }
         return lacksDescriptor(cause)
                 ? "Raise the limit on open files, or find what uses them up"
                 : "Free some space on that file system, or repair it and its permissions, or choose another"

@@ -5,7 +5,9 @@
 package io.totemic.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchIOException;
 
+import io.totemic.files.PrivateFiles;
 import io.totemic.protocol.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +15,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 final class FileRingIdStoreTest {
@@ -64,6 +68,17 @@ final class FileRingIdStoreTest {
             store.persist(limit + 2, failure -> assertThat(failure).isNull());
             assertThat(store.load()).isEqualTo(limit + 2);
         }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void shouldNotAskForSpaceIfAFolderCannotBeSynced() {
+        final IOException refusal = catchIOException(() -> PrivateFiles.syncDirectory(Path.of("/proc/self")));
+
+        assertThat(new StateFileException("ringid_1", refusal))
+                .hasMessageContaining("cannot sync a folder")
+                .hasMessageEndingWith("on another file system")
+                .hasMessageNotContaining("Free some space");
     }
 
     /** A directory in the place of the second file refuses it, as a full disk does. */

@@ -6,6 +6,7 @@ package io.totemic.storage;
 
 import io.totemic.annotation.InternalApi;
 import io.totemic.config.ClusterConfig;
+import io.totemic.files.FolderSyncException;
 import io.totemic.files.PrivateFiles;
 import io.totemic.log.NodeLoggers;
 import io.totemic.membership.FileRingIdStore;
@@ -111,8 +112,9 @@ public final class StateDirectory implements AutoCloseable {
         try {
             PrivateFiles.createDirectories(own.directory());
         } catch (final IOException e) {
+            final String remedy = e instanceof FolderSyncException ? ". " + FolderSyncException.REMEDY : "";
             throw new UncheckedIOException(
-                    "state directory " + own.directory() + " cannot be created: " + e.getMessage(), e);
+                    "state directory " + own.directory() + " cannot be created: " + e.getMessage() + remedy, e);
         }
         try {
             final StateLock lock = lock(own);

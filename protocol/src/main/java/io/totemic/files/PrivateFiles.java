@@ -7,6 +7,7 @@ package io.totemic.files;
 import io.totemic.annotation.InternalApi;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
@@ -40,14 +41,36 @@ public final class PrivateFiles {
         return Files.createDirectory(directory, mode(directory, "rwx------"));
     }
 
-    /** The same with its parents, which get the usual mode. A directory that exists stays as it is. */
+    /**
+     * The same with its parents, which get the usual mode, and so that a power failure loses none of them. A directory
+     * that exists stays as it is.
+     */
     public static void createDirectories(final Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            final Path parent = directory.toAbsolutePath().getParent();
-            if (parent != null && !Files.isDirectory(parent)) {
-                Files.createDirectories(parent);
-            }
-            Files.createDirectories(directory, mode(directory, "rwx------"));
+        createDurably(directory.toAbsolutePath(), PrivateFiles::syncDirectory, mode(directory, "rwx------"));
+    }
+
+    /** The same for a directory that gets the usual mode too. */
+    public static void createOpenDirectories(final Path directory) throws IOException {
+        createDurably(directory.toAbsolutePath(), PrivateFiles::syncDirectory);
+    }
+
+    /** Makes the names in a directory durable. */
+    interface Sync {
+        void of(Path directory) throws IOException;
+    }
+
+    static void createDurably(final Path directory, final Sync sync, final FileAttribute<?>... mode)
+            throws IOException {
+        final Path parent = directory.getParent();
+        if (parent == null || Files.isDirectory(directory)) {
+            return;
+        }
+        createDurably(parent, sync);
+        Files.createDirectories(directory, mode);
+        try {
+            sync.of(parent);
+        } catch (final AccessDeniedException unreadable) {
+            // A user may be allowed to create names in a directory, but not to open it. Nothing can sync it then.
         }
     }
 
@@ -72,8 +95,17 @@ public final class PrivateFiles {
     public static void syncDirectory(final Path directory) throws IOException {
         if (hasModes(directory)) {
             try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-                channel.force(true);
+                force(directory, channel);
             }
+        }
+    }
+
+    /** The same for a directory that is open. */
+    public static void force(final Path directory, final FileChannel channel) throws IOException {
+        try {
+            channel.force(true);
+        } catch (final IOException e) {
+            throw FolderSyncException.isLackOfSupport(e) ? new FolderSyncException(directory, e) : e;
         }
     }
 }

@@ -65,7 +65,7 @@ public record HostReset(Path corosync, NodeFolder own) {
      * @param uuid what pcs has drawn for the cluster; empty if the file has none
      */
     public void follow(final String uuid) throws IOException {
-        Files.createDirectories(corosync);
+        PrivateFiles.createOpenDirectories(corosync);
         PrivateFiles.createDirectories(own.directory());
         final Optional<StateLock> lock = StateLock.tryAcquire(own.directory(), own.node());
         if (lock.isEmpty()) {

@@ -5,6 +5,7 @@
 package io.totemic.daemon.state;
 
 import io.totemic.client.transport.ServerReply;
+import io.totemic.files.PrivateFiles;
 import io.totemic.replicated.engine.Backup;
 import java.io.IOException;
 import java.io.InputStream;
@@ -45,7 +46,7 @@ final class BackupFetch {
             }
             scratch.commit(() -> {
                 Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
-                folder.force(true);
+                PrivateFiles.force(file.getParent(), folder);
                 return file;
             });
             return backup;

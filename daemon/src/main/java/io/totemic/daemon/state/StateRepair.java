@@ -4,6 +4,7 @@
  */
 package io.totemic.daemon.state;
 
+import io.totemic.files.PrivateFiles;
 import io.totemic.membership.StateFiles;
 import io.totemic.protocol.ClusterId;
 import io.totemic.quorum.RosterFile;
@@ -107,7 +108,7 @@ final class StateRepair implements AutoCloseable {
                     .orElseThrow();
         }
         final Path name = folder.directory().relativize(path);
-        Files.createDirectories(aside.resolve(name).getParent());
+        PrivateFiles.createOpenDirectories(aside.resolve(name).getParent());
         roster.files().rename(name.toString(), aside.resolve(name).toString());
         out.println("Moved " + name + " to " + aside);
     }
