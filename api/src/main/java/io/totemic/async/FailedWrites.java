@@ -49,16 +49,21 @@ public final class FailedWrites {
         owners.forEach(owner -> count(owner, counted));
         count(CalledWrites.ofThread(), counted);
         final Reply<T> reply = write instanceof Reply<T> same ? same : replyOf(write);
+        final Witness.Write witness = Witness.current().onWrite(state);
         reply.discountDependant();
         final var _ = reply.whenComplete((result, thrown) -> {
             final Throwable cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
             final Throwable failure = cause instanceof CancellationException ? null : cause;
             if (failure != null) {
+                witness.onFailed(failure);
                 log(failure);
             }
             counted.forEach(each -> each.onOver(failure));
         });
-        reply.onRead(() -> counted.forEach(CalledWrites.Write::onRead));
+        reply.onRead(() -> {
+            witness.onRead();
+            counted.forEach(CalledWrites.Write::onRead);
+        });
         return reply;
     }
 

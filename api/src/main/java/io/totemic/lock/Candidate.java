@@ -5,6 +5,7 @@
 package io.totemic.lock;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.async.CallbackFailures;
 import io.totemic.async.Refresh;
 import io.totemic.async.Stay;
 import io.totemic.async.ThreadStays;
@@ -223,7 +224,8 @@ public final class Candidate {
                 .handle((done, failure) -> {
                     hasWorkQuit = !term.isOver();
                     if (failure != null && hasWorkQuit) {
-                        LOCK.error("The work of {} has failed, so this candidate resigns", title, failure);
+                        CallbackFailures.error(
+                                LOCK, failure, "The work of {} has failed, so this candidate resigns", title);
                     } else if (failure != null && !(failure instanceof InterruptedException)) {
                         // The end of the term has interrupted the work, and refuses its writes.
                         LOCK.info("The work of {} has ended with its term: {}", title, Shown.text(failure.toString()));
@@ -258,7 +260,7 @@ public final class Candidate {
             try {
                 method.run();
             } catch (final Throwable thrown) {
-                LOCK.error("The listener of a leader election has failed", thrown);
+                CallbackFailures.error(LOCK, thrown, "The listener of a leader election has failed");
             }
             return null;
         });

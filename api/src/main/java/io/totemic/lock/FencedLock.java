@@ -7,6 +7,7 @@ package io.totemic.lock;
 import io.totemic.NamePrefix;
 import io.totemic.annotation.InternalApi;
 import io.totemic.async.Deadline;
+import io.totemic.async.Witness;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.ThreadLocks.Outcome;
 import io.totemic.replicated.Place;
@@ -129,9 +130,9 @@ public final class FencedLock implements Lock {
         if (hold != null && !hold.isGivenUp()) {
             return enterAgain(hold, waiting, timeout);
         }
-        final Outcome attempt = waiting.request(timeout);
+        final Outcome attempt = timeout == null ? awaitGrant(waiting) : waiting.request(timeout);
         if (attempt instanceof ThreadLocks.Granted granted) {
-            locks.holdsOfThread().put(key, new Hold(granted.grant(), mode, hold));
+            locks.holdsOfThread().put(key, new Hold(granted.grant(), locks, key, mode, hold));
         } else if (attempt instanceof ThreadLocks.Refused refused && (timeout == null || refused.isFinal())) {
             throw refusal(refused.explanation());
         }
@@ -157,6 +158,19 @@ public final class FencedLock implements Lock {
             throw new LockLostException(hold.held());
         }
         return standing == Hold.Standing.HELD;
+    }
+
+    /** Only a wait without a deadline can be part of a deadlock. */
+    private <X extends Exception> Outcome awaitGrant(final Waiting<X> waiting) throws X {
+        final Witness witness = Witness.current();
+        if (!witness.equals(Witness.NONE)) {
+            witness.onLockWait(locks.sideOf(key, isShared()), waiting instanceof Interruptibly, Hold.ofThread());
+        }
+        try {
+            return waiting.request(null);
+        } finally {
+            witness.onLockWaitOver();
+        }
     }
 
     private IllegalStateException refusal(final String explanation) {

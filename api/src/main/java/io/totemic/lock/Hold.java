@@ -10,9 +10,12 @@ import io.totemic.async.OpenTerm;
 import io.totemic.async.OpenTerms;
 import io.totemic.async.Stay;
 import io.totemic.async.ThreadStays;
+import io.totemic.async.Witness;
 import io.totemic.lock.LockTable.Mode;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
@@ -37,6 +40,9 @@ final class Hold implements Stay {
     }
 
     private final LockGrant held;
+    private final ThreadLocks locks;
+    private final String key;
+    private final Thread thread = Thread.currentThread();
     private final Map<Mode, Integer> entries = new EnumMap<>(Mode.class);
 
     /** An earlier grant that was given up, and that the thread has not left; null if there is none. */
@@ -44,8 +50,10 @@ final class Hold implements Stay {
 
     private volatile boolean isLeftInOrder;
 
-    Hold(final LockGrant held, final Mode mode, final Hold givenUpOrNull) {
+    Hold(final LockGrant held, final ThreadLocks locks, final String key, final Mode mode, final Hold givenUpOrNull) {
         this.held = held;
+        this.locks = locks;
+        this.key = key;
         enter(mode);
         outer = givenUpOrNull;
         if (outer != null && outer.outer != null) {
@@ -69,6 +77,18 @@ final class Hold implements Stay {
             outer = null;
         }
         return isLeft() ? outer : this;
+    }
+
+    /** The locks that the calling thread has entered, in all tables. A callback does not hold those that it inherits. */
+    static List<Witness.Entered> ofThread() {
+        final List<Witness.Entered> all = new ArrayList<>();
+        for (final Stay stay : ThreadStays.current()) {
+            if (stay instanceof Hold hold && hold.thread.equals(Thread.currentThread()) && !hold.isLeft()) {
+                final var side = hold.locks.sideOf(hold.key, hold.count(Mode.EXCLUSIVE) == 0);
+                all.add(new Witness.Entered(side, hold.held::isHeld));
+            }
+        }
+        return all;
     }
 
     LockGrant held() {

@@ -63,7 +63,7 @@ public final class LeaderElection implements Election, AutoCloseable {
         this.totemic = totemic;
         final String table = Candidate.tableOf(totemic.services().resolve(Candidate.ELECTIONS::groupOf, name));
         final LockEngine.Table opened = LockEngine.of(totemic).open(totemic, table);
-        locks = new Locks(opened, NamePrefix.NONE, true);
+        locks = new Locks(table, opened, NamePrefix.NONE, true);
         candidate = new Candidate("election " + name, LockEngine.hostOf(totemic, opened), listener);
         candidate.stand();
         totemic.services().activities().add(Activities.Kind.OFFICE, this::isOver, this::closeAsync);

@@ -32,8 +32,16 @@ public final class Locks implements AutoCloseable {
     private final ThreadLocks ofThreads;
 
     private final class OfThreads extends ThreadLocks {
-        private OfThreads(final boolean namesFencesByKeys) {
+        private final String name;
+
+        private OfThreads(final String name, final boolean namesFencesByKeys) {
             super(keys, namesFencesByKeys);
+            this.name = name;
+        }
+
+        @Override
+        protected String table() {
+            return name;
         }
 
         @Override
@@ -49,10 +57,11 @@ public final class Locks implements AutoCloseable {
     }
 
     @InternalApi
-    public Locks(final LockEngine.Table table, final NamePrefix keys, final boolean namesFencesByKeys) {
+    public Locks(
+            final String name, final LockEngine.Table table, final NamePrefix keys, final boolean namesFencesByKeys) {
         this.table = table;
         this.keys = keys;
-        ofThreads = new OfThreads(namesFencesByKeys);
+        ofThreads = new OfThreads(name, namesFencesByKeys);
     }
 
     /**
@@ -68,6 +77,7 @@ public final class Locks implements AutoCloseable {
     public static Locks open(final TotemicNode totemic, final String name) {
         final String table = LockEngine.resolve(totemic, name);
         return new Locks(
+                table,
                 LockEngine.of(totemic).open(totemic, table),
                 LockEngine.prefixOfKeys(totemic, table),
                 LockEngine.namesFencesByKeys(totemic, table));

@@ -10,6 +10,7 @@ import io.totemic.async.OpenTerm;
 import io.totemic.async.OpenTerms;
 import io.totemic.async.Stay;
 import io.totemic.async.ThreadStays;
+import io.totemic.async.Witness;
 import io.totemic.replicated.Place;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -35,6 +36,7 @@ public final class Office implements Term, Stay {
         this.lock = lock;
         grant = lock.grant();
         token = lock.token();
+        Witness.current().onTerm(title, token, over);
     }
 
     @Override

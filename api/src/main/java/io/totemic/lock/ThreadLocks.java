@@ -6,6 +6,7 @@ package io.totemic.lock;
 
 import io.totemic.NamePrefix;
 import io.totemic.annotation.InternalApi;
+import io.totemic.async.Witness;
 import io.totemic.lock.LockTable.Mode;
 import java.time.Duration;
 import java.util.HashMap;
@@ -48,6 +49,15 @@ public abstract class ThreadLocks {
         check(key, null);
         return new FencedReadWriteLock(
                 new FencedLock(this, key, Mode.SHARED), new FencedLock(this, key, Mode.EXCLUSIVE));
+    }
+
+    /** The name of the table that has these locks. */
+    protected String table() {
+        return LockEngine.DEFAULT_TABLE;
+    }
+
+    final Witness.Side sideOf(final String key, final boolean isShared) {
+        return new Witness.Side(table(), key, isShared);
     }
 
     final String fullNameOf(final String key) {

@@ -11,6 +11,7 @@ import io.totemic.async.OpenTerms;
 import io.totemic.async.PendingWrite;
 import io.totemic.async.Reply;
 import io.totemic.async.Stay;
+import io.totemic.async.Witness;
 import io.totemic.map.ReplicatedMap.NotDone;
 import io.totemic.replicated.ReplicatedStateMachine;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
@@ -65,6 +66,7 @@ public final class Refusals {
             final Optional<String> refusal = stay.refusal();
             if (refusal.isPresent()) {
                 write.end();
+                Witness.current().onLapsedWrite(refusal.get());
                 throw new NotDoneException(Reason.REFUSED, refusal.get());
             }
         }
@@ -108,9 +110,10 @@ public final class Refusals {
         if (thrown instanceof NotDoneException refusal) {
             return new NotDone<>(refusal.reason(), refusal.explanation());
         }
-        return new NotDone<>(
-                Reason.REFUSED,
-                thrown instanceof UnsendableMessageException ? thrown.getMessage() : "the codec has thrown " + thrown);
+        final String explanation =
+                thrown instanceof UnsendableMessageException ? thrown.getMessage() : "the codec has thrown " + thrown;
+        Witness.current().onUnsendableWrite(explanation);
+        return new NotDone<>(Reason.REFUSED, explanation);
     }
 
     /** Makes a call that runs a codec or begins a write. If that throws, the future fails. */

@@ -11,6 +11,7 @@ import io.totemic.async.ExitWatch;
 import io.totemic.async.Gate;
 import io.totemic.async.JobObserver;
 import io.totemic.async.Stay;
+import io.totemic.async.Witness;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Shown;
 import io.totemic.queue.data.Ending;
@@ -109,6 +110,7 @@ final class JobRunner<T> {
             // The replica keeps these bytes, and a handler may change an array that it is given.
             value = source.codec.decode(delivery.value().content().clone());
         } catch (final Throwable unreadable) {
+            tellEnd(delivery, unreadable);
             end.accept(new JobEnd(
                     Ending.FAILED, "it cannot be decoded: " + Failures.describe(unreadable), null, true, false));
             log(delivery, "cannot be decoded here, and is left to other consumers", unreadable);
@@ -117,6 +119,7 @@ final class JobRunner<T> {
         final RunningJob<T> job = new RunningJob<>(delivery, value, source.callbacks);
         final Stay claim = new ClaimStay(source.activities.terms(), delivery.withoutValue());
         final JobObserver observer = source.activities.observer();
+        Witness.current().onAttempt(source.queue, job.id(), job.attempt());
         stageOf(() -> observer.observeRun(
                         source.queue,
                         job.id(),
@@ -125,6 +128,7 @@ final class JobRunner<T> {
                         () -> CalledWrites.runTerm(List.of(claim), () -> work.start(job))))
                 // Not whenComplete, which would wrap the failure and ask it for its message.
                 .handle((result, failure) -> {
+                    tellEnd(delivery, failure);
                     if (failure == null) {
                         failuresInRow.set(0);
                         end.accept(job.endOfReturn());
@@ -133,6 +137,10 @@ final class JobRunner<T> {
                     }
                     return null;
                 });
+    }
+
+    private void tellEnd(final Delivery delivery, final Throwable failure) {
+        Witness.current().onAttemptOver(source.queue, delivery.claim().id(), delivery.attempt(), failure);
     }
 
     private static CompletionStage<?> stageOf(final Callable<CompletionStage<?>> start) {

@@ -4,6 +4,8 @@
  */
 package io.totemic.topic;
 
+import io.totemic.async.CallbackFailures;
+import io.totemic.async.Witness;
 import io.totemic.log.NodeLoggers;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
@@ -167,7 +169,8 @@ final class Cursor<T> implements Flow.Subscription {
             }
         } catch (final Throwable thrown) {
             cancel();
-            LOG.error("A subscriber of topic {} has failed, and its subscription is cancelled", range.topic, thrown);
+            CallbackFailures.error(
+                    LOG, thrown, "A subscriber of topic {} has failed, and its subscription is cancelled", range.topic);
         }
         if (turnsAsked.addAndGet(-asked) > 0) {
             store.callbacks().execute(this::takeTurn);
@@ -197,6 +200,7 @@ final class Cursor<T> implements Flow.Subscription {
             hasHadDemand = true;
             final TopicEvent<T> next = takeUnsent();
             passed = beforeLast;
+            Witness.current().onEvent(range.topic, this, next);
             to.onNext(next);
         }
         if (demand.get() > 0 && !hasUnsent()) {
@@ -333,11 +337,12 @@ final class Cursor<T> implements Flow.Subscription {
         } catch (final Throwable ofCodec) {
             if (!hasLoggedUnreadable) {
                 hasLoggedUnreadable = true;
-                LOG.warn(
+                CallbackFailures.warn(
+                        LOG,
+                        ofCodec,
                         "Event {} of topic {} cannot be decoded. Each such event is a gap for this subscriber",
                         event.place(),
-                        range.topic,
-                        ofCodec);
+                        range.topic);
             }
             return new TopicEvent.Missed<>(Page.justBefore(event.place()), Page.justAfter(event.place()));
         }

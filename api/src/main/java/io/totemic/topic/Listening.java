@@ -4,8 +4,10 @@
  */
 package io.totemic.topic;
 
+import io.totemic.async.CallbackFailures;
 import io.totemic.async.CalledWrites;
 import io.totemic.async.Gate;
+import io.totemic.async.Witness;
 import io.totemic.protocol.Shown;
 import io.totemic.queue.DoNotRetryException;
 import io.totemic.queue.Failures;
@@ -83,8 +85,9 @@ final class Listening<T> implements Flow.Subscriber<TopicEvent<T>> {
             return;
         }
         if (failure != null) {
-            Cursor.LOG.warn("A listener of topic {} skips {}", topic, nameOf(event), failure);
+            CallbackFailures.warn(Cursor.LOG, failure, "A listener of topic {} skips {}", topic, nameOf(event));
         }
+        Witness.current().onEventHandled(topic, cursor, event);
         failures = 0;
         backoff = FIRST_BACKOFF;
         obstacle = null;
@@ -101,13 +104,16 @@ final class Listening<T> implements Flow.Subscriber<TopicEvent<T>> {
         obstacle = "its listener fails at " + nameOf(event) + ": " + Shown.text(Failures.describe(failure));
         store.after(pause, cursor::repeat);
         if (Long.bitCount(count) == 1) {
-            Cursor.LOG.error(
+            CallbackFailures.error(
+                    Cursor.LOG,
+                    failure,
                     "A listener of topic {} has failed at {}, which it gets again before any later event (failure {} in"
                             + " a row). To skip an event, catch the exception or throw DoNotRetryException",
                     topic,
                     nameOf(event),
-                    count,
-                    failure);
+                    count);
+        } else {
+            CallbackFailures.unlogged(failure, "A listener of topic {} has failed at {}", topic, nameOf(event));
         }
     }
 
@@ -135,7 +141,7 @@ final class Listening<T> implements Flow.Subscriber<TopicEvent<T>> {
         try {
             gate.pass(call);
         } catch (final Throwable thrown) {
-            Cursor.LOG.error("A listener of topic {} has failed", topic, thrown);
+            CallbackFailures.error(Cursor.LOG, thrown, "A listener of topic {} has failed", topic);
         }
         forgetInterrupt();
     }

@@ -4,6 +4,7 @@
  */
 package io.totemic.client;
 
+import io.totemic.async.CallbackFailures;
 import io.totemic.client.transport.Transport;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
@@ -107,7 +108,8 @@ abstract class RemoteWatch<T> implements Subscription, ClientWatches.Follower {
                 task.run();
             }
         } catch (final Throwable thrown) {
-            Loop.LOG.error("The listener of a map has failed, or an entry cannot be read for it", thrown);
+            CallbackFailures.error(
+                    Loop.LOG, thrown, "The listener of a map has failed, or an entry cannot be read for it");
         }
     }
 

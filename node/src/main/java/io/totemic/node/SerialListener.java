@@ -4,6 +4,7 @@
  */
 package io.totemic.node;
 
+import io.totemic.async.CallbackFailures;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.MemberListener;
@@ -92,7 +93,7 @@ final class SerialListener implements MemberListener {
     private void fail(final Throwable failure) {
         hasFailed = true;
         report();
-        CPG.error("The listener of a member of group {} failed; the member leaves", group, failure);
+        CallbackFailures.error(CPG, failure, "The listener of a member of group {} failed; the member leaves", group);
     }
 
     private void report() {

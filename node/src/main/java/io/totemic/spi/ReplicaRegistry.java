@@ -51,8 +51,7 @@ public final class ReplicaRegistry {
     /** Sees the states of the replicas of a simulated node. */
     @InternalApi
     public interface Watch {
-        /** Replicas that report equal versions must have equal states. The version is null if that is not certain. */
-        void onState(String group, Object version, Object state);
+        void onApplied(String group, AppliedEntry entry);
     }
 
     /** Keeps a group from counting as serving while its replica serves, but the service on top of it does not yet. */
@@ -179,12 +178,10 @@ public final class ReplicaRegistry {
             hasOnlyKeepers = now;
         }
 
-        /** The replica has applied an entry. */
+        /** Null outside of the test kit. */
         @InternalApi
-        public void onState(final Object version, final Object state) {
-            if (watch != null) {
-                watch.onState(status.group(), version, state);
-            }
+        public Watch watch() {
+            return watch;
         }
 
         /** Notes how the replica has caught up. */

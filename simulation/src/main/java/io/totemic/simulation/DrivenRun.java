@@ -26,6 +26,7 @@ import io.totemic.simulation.schedule.Schedule;
 import io.totemic.simulation.user.Owner;
 import io.totemic.simulation.user.ReplicaWatch;
 import io.totemic.simulation.user.RunLog;
+import io.totemic.simulation.user.RunWitness;
 import io.totemic.simulation.user.UserCode;
 import io.totemic.spi.NodeResources;
 import io.totemic.spi.NodeServices;
@@ -67,6 +68,7 @@ public final class DrivenRun {
     private final UserCode userCode;
 
     private final ReplicaWatch replicas;
+    private final RunWitness witness;
     private final SimulatedNetwork network;
     private final SimulatedNodes nodes;
     private final TreeMap<NodeId, NodeActors> actors = new TreeMap<>();
@@ -96,7 +98,8 @@ public final class DrivenRun {
         workload = new Workload(scheduling, trace, groups.stallNs());
         tasks = new NodeTasks(scheduling, this::onActorFailure);
         userCode = hasAgent ? new UserCode(scheduling, seed) : null;
-        replicas = hasAgent ? new ReplicaWatch(userCode) : null;
+        witness = hasAgent ? new RunWitness(userCode) : null;
+        replicas = hasAgent ? new ReplicaWatch(userCode, witness) : null;
         scheduling.watchTasks(hasAgent ? new UserTasks(userCode, replicas, tasks, () -> !failures.isEmpty()) : tasks);
         if (hasAgent) {
             PekkoLog.listen(system.shared(), userCode);
@@ -422,6 +425,7 @@ public final class DrivenRun {
     public void finishUserCode() {
         if (userCode != null) {
             userCode.finish();
+            witness.finish();
             replicas.compareAll();
         }
     }
@@ -462,11 +466,19 @@ public final class DrivenRun {
         return system.shared().settings().config();
     }
 
+    /** Ends the threads of the user's code. What they do in their {@code finally} blocks is no finding. */
+    void endThreads() {
+        if (userCode != null) {
+            witness.close();
+            userCode.close();
+        }
+    }
+
     /** Ends all nodes and actors. Returns whether the actor system can be used for another run. */
     boolean end() {
         if (userCode != null) {
             // Nothing else needs stopping, since the actor system has no threads and is not used again.
-            userCode.close();
+            endThreads();
             return false;
         }
         if (isRunning) {

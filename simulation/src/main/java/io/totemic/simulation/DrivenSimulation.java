@@ -7,7 +7,6 @@ package io.totemic.simulation;
 import io.totemic.annotation.InternalApi;
 import io.totemic.node.JvmFlags;
 import io.totemic.simulation.agent.Agent;
-import io.totemic.simulation.user.UserCode;
 
 /**
  * Begins runs that a test drives step by step, one after another. This object and its runs may be used only by the
@@ -48,7 +47,7 @@ public final class DrivenSimulation implements AutoCloseable {
     /** Ends the threads of the current run, whose {@code finally} blocks must not disturb the next one. */
     public void endThreads() {
         if (current != null) {
-            current.userCode().ifPresent(UserCode::close);
+            current.endThreads();
         }
     }
 

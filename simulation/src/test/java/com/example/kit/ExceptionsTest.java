@@ -231,7 +231,12 @@ final class ExceptionsTest {
 
     @Test
     void shouldFindAStateMachineThatIsNotDeterministic() {
-        Seeds.ofNodes(3).count(1).check(cluster -> add(cluster, () -> 7L));
+        Seeds.ofNodes(3).count(1).check(cluster -> {
+            add(cluster, () -> 7L);
+            assertThat(cluster.timeline())
+                    .filteredOn(line -> line.endsWith("ledger: executes 5, result 10"))
+                    .hasSize(1);
+        });
 
         assertThatThrownBy(() -> Seeds.ofNodes(3).count(1).check(cluster -> add(cluster, System::currentTimeMillis)))
                 .hasMessageContaining("the state machine of ledger is not deterministic")

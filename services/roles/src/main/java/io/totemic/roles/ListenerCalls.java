@@ -4,6 +4,7 @@
  */
 package io.totemic.roles;
 
+import io.totemic.async.CallbackFailures;
 import io.totemic.async.ThreadStays;
 import io.totemic.lock.LockGrant;
 import io.totemic.lock.Office;
@@ -103,7 +104,8 @@ final class ListenerCalls {
             return Outcome.RETURNED;
         } catch (final Throwable thrown) {
             revoke(work);
-            OpenRoles.LOG.error("{}: the listener has failed, so this node gives up {}", group, work, thrown);
+            CallbackFailures.error(
+                    OpenRoles.LOG, thrown, "{}: the listener has failed, so this node gives up {}", group, work);
             return Outcome.THREW;
         }
     }

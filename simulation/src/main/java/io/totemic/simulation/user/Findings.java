@@ -19,6 +19,8 @@ public final class Findings {
     /** An assertion is noticed before it has its message, so the text is made later. */
     private record Finding(Supplier<String> text, Throwable cause) {}
 
+    final Excuses excuses;
+
     private final RunLog log;
     private final List<Finding> found = new CopyOnWriteArrayList<>();
     private final List<Class<? extends Throwable>> tolerated = new ArrayList<>();
@@ -27,6 +29,7 @@ public final class Findings {
 
     Findings(final RunLog log) {
         this.log = log;
+        excuses = new Excuses(log);
     }
 
     /** Exceptions of this class are no findings from now on. */
@@ -77,7 +80,17 @@ public final class Findings {
     }
 
     boolean isTolerated(final Throwable thrown) {
-        return tolerated.stream().anyMatch(type -> type.isInstance(thrown));
+        return tolerated.stream()
+                .anyMatch(type -> type.isInstance(thrown) || type.isInstance(Excuses.unwrapped(thrown)));
+    }
+
+    /** The last line of a finding about this exception. */
+    static String howToTolerate(final Throwable thrown) {
+        Class<?> type = thrown.getClass();
+        while (type.isAnonymousClass()) {
+            type = type.getSuperclass();
+        }
+        return "\nIf that is meant, call cluster.tolerate(" + type.getSimpleName() + ".class)";
     }
 
     /** Whether there is a finding. */

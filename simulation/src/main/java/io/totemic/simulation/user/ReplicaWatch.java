@@ -6,6 +6,7 @@ package io.totemic.simulation.user;
 
 import io.totemic.annotation.InternalApi;
 import io.totemic.lock.engine.LockQueues;
+import io.totemic.protocol.NodeId;
 import io.totemic.replicated.Place;
 import io.totemic.spi.GuestView;
 import io.totemic.spi.ReplicaRegistry;
@@ -16,11 +17,13 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Watches the replicas of all nodes: compares those of the user's state machines, and logs who holds which lock. */
+/** Watches the replicas of all nodes: compares those of the user's state machines, and logs each entry once. */
 @InternalApi
 public final class ReplicaWatch {
 
@@ -33,61 +36,86 @@ public final class ReplicaWatch {
 
     private record Applied(Object version, Object state) {}
 
-    private record Reached(String group, Object version) {}
+    /** What is known of one replicated state. */
+    private final class Watched {
+        final boolean isOfUser;
+        final StateLines lines;
+        final Set<Object> logged = new HashSet<>();
 
-    private record Grant(String lock, String token, String holder) {}
+        /** The versions after which the holders were looked at; null once the state has shown that it has no locks. */
+        Set<Object> reached = new HashSet<>();
+
+        Watched(final String group) {
+            isOfUser = StateTypes.of(group)
+                    .filter(type -> Frames.isTotemic(type.getClass().getName()))
+                    .isEmpty();
+            lines = new StateLines(code.log(), jobs, group, isOfUser);
+        }
+    }
+
+    private record Grant(String group, String key, String token, String holder, int node) {
+        String lock() {
+            return nameOf(group, key);
+        }
+    }
 
     private final UserCode code;
+    private final DeadJobs jobs;
     private final Map<String, Map<Owner, Applied>> latest = new TreeMap<>();
     private final Map<String, ReplicaRegistry> changed = new LinkedHashMap<>();
-    private final Set<Reached> reached = new HashSet<>();
+    private final Map<String, Watched> watched = new HashMap<>();
     private final Map<String, List<Grant>> held = new TreeMap<>();
-    private final Map<String, Boolean> hasLocks = new HashMap<>();
     private final Set<Grant> granted = new HashSet<>();
     private final Set<Grant> released = new HashSet<>();
     private long comparisons;
 
     /** For one run. */
-    public ReplicaWatch(final UserCode code) {
+    public ReplicaWatch(final UserCode code, final RunWitness witness) {
         this.code = code;
+        jobs = witness.jobs;
     }
 
     /** Watches the replicas of a node that has started. */
     public void watch(final Owner owner, final ReplicaRegistry registry) {
-        registry.watch((group, version, state) -> {
-            if (version != null && hasLocks.getOrDefault(group, true) && reached.add(new Reached(group, version))) {
+        registry.watch((group, entry) -> {
+            final Watched state = watched.computeIfAbsent(group, Watched::new);
+            if (state.logged.add(entry.version())) {
+                state.lines.add(entry);
+            }
+            if (entry.isCertain() && state.reached != null && state.reached.add(entry.version())) {
                 changed.put(group, registry);
             }
-            if (version != null && isOfUser(group)) {
-                latest.computeIfAbsent(group, none -> new LinkedHashMap<>()).put(owner, new Applied(version, state));
+            if (entry.isCertain() && state.isOfUser) {
+                latest.computeIfAbsent(group, none -> new LinkedHashMap<>())
+                        .put(owner, new Applied(entry.version(), entry.whole()));
                 comparisons++;
                 if (comparisons % (1 + comparisons / COMPARED_ALWAYS) == 0) {
-                    compare(group, owner);
+                    compare(group, owner, false);
                 }
             }
         });
     }
 
-    private static boolean isOfUser(final String group) {
-        return StateTypes.of(group)
-                .filter(type -> Frames.isTotemic(type.getClass().getName()))
-                .isEmpty();
-    }
-
     /** Compares the last states of all replicas. */
     public void compareAll() {
-        latest.forEach((group, states) -> states.keySet().forEach(owner -> compare(group, owner)));
+        latest.forEach((group, states) -> states.keySet().forEach(owner -> compare(group, owner, true)));
     }
 
     @SuppressWarnings("ReferenceEquality") // the same object is meant
-    private void compare(final String group, final Owner owner) {
+    private void compare(final String group, final Owner owner, final boolean isFinal) {
         final Applied own = latest.get(group).get(owner);
-        latest.get(group).forEach((other, applied) -> {
-            if (other != owner && !code.findings().hasAny() && applied.version.equals(own.version)) {
-                StateComparison.compare(applied.state, own.state)
-                        .ifPresent(difference -> report(group, other, owner, difference));
+        for (final Map.Entry<Owner, Applied> other : latest.get(group).entrySet()) {
+            if (other.getKey() != owner
+                    && other.getValue().version.equals(own.version)
+                    && !code.findings().hasAny()) {
+                StateComparison.compare(other.getValue().state, own.state)
+                        .ifPresent(difference -> report(group, other.getKey(), owner, difference));
+                // The others of this version have been compared with that one.
+                if (!isFinal) {
+                    return;
+                }
             }
-        });
+        }
     }
 
     private void report(
@@ -115,29 +143,34 @@ public final class ReplicaWatch {
 
     private void logHolders(final String group, final ReplicaRegistry registry) {
         final Object content = registry.contentOf(group);
-        hasLocks.putIfAbsent(group, content instanceof LockQueues);
         if (!(content instanceof LockQueues locks)) {
+            if (!held.containsKey(group)) {
+                watched.get(group).reached = null;
+            }
             return;
         }
         final List<Grant> now = new ArrayList<>();
         locks.from().apply("").limit(LOCKS_SHOWN).forEach(lock -> {
             for (int i = 0; i < lock.holders().size(); i++) {
-                final String holder = lock.clients()
-                        .get(i)
-                        .map(GuestView::name)
-                        .orElse("node " + lock.holders().get(i));
-                now.add(new Grant(nameOf(group, lock.key()), shown(lock.token()), holder));
+                final Optional<GuestView> client = lock.clients().get(i);
+                final NodeId node = lock.holders().get(i);
+                now.add(new Grant(
+                        group,
+                        lock.key(),
+                        lock.token(),
+                        client.map(GuestView::name).orElseGet(() -> "node " + node),
+                        client.isPresent() ? 0 : node.value()));
             }
         });
         for (final Grant before : held.getOrDefault(group, List.of())) {
             if (!now.contains(before) && locks.size() < LOCKS_SHOWN && released.add(before)) {
-                log(before, "no longer holds " + before.lock);
+                log(before, () -> "no longer holds " + before.lock());
             }
         }
         held.put(group, now);
         now.stream()
                 .filter(granted::add)
-                .forEach(grant -> log(grant, "holds " + grant.lock + ", token " + grant.token));
+                .forEach(grant -> log(grant, () -> "holds " + grant.lock() + ", token " + shown(grant.token)));
     }
 
     /** Who holds what, for the message of a test that has waited in vain. */
@@ -145,7 +178,7 @@ public final class ReplicaWatch {
         return held.values().stream()
                 .flatMap(List::stream)
                 .limit(HOLDERS_IN_MESSAGE)
-                .map(grant -> "\n  " + grant.holder + " holds " + grant.lock)
+                .map(grant -> "\n  " + grant.holder + " holds " + grant.lock())
                 .collect(Collectors.joining());
     }
 
@@ -167,9 +200,7 @@ public final class ReplicaWatch {
         return isOnlyKey ? StateTypes.titleOf(group) : key + " of " + StateTypes.titleOf(group);
     }
 
-    private void log(final Grant grant, final String text) {
-        final int node =
-                grant.holder.matches("node \\d+") ? Integer.parseInt(grant.holder.substring("node ".length())) : 0;
-        code.log().add(grant.holder, node, RunLog.Kind.HOLDER, text);
+    private void log(final Grant grant, final Supplier<String> text) {
+        code.log().add(grant.holder, grant.node, RunLog.Kind.HOLDER, text);
     }
 }

@@ -66,7 +66,8 @@ public final class LockType implements StateType, LockEngine {
 
     /** The methods of a table for an actor of {@link #table}, so that histories can call one table in both ways. */
     public static Locks handleOf(final ActorRef<LockTable.Command> table) {
-        return new Locks(new TableCalls(table, () -> {}, NamePrefix.NONE, LocalCalls.UNSEEN), NamePrefix.NONE, false);
+        return new Locks(
+                "", new TableCalls(table, () -> {}, NamePrefix.NONE, LocalCalls.UNSEEN), NamePrefix.NONE, false);
     }
 
     @Override

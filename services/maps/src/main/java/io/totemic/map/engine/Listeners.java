@@ -4,6 +4,7 @@
  */
 package io.totemic.map.engine;
 
+import io.totemic.async.CallbackFailures;
 import io.totemic.async.Refresh;
 import io.totemic.calls.PendingCalls;
 import io.totemic.log.NodeLoggers;
@@ -368,7 +369,8 @@ final class Listeners<K, V> {
         try {
             task.run();
         } catch (final Throwable thrown) {
-            REPLICA.error("The listener of a map has failed, or an entry cannot be read for it", thrown);
+            CallbackFailures.error(
+                    REPLICA, thrown, "The listener of a map has failed, or an entry cannot be read for it");
         }
     }
 }

@@ -157,11 +157,14 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
         Invariants.check(
                 entry.version().isCommandAfter(version), "command %s cannot follow %s", entry.version(), version);
         final Place place = entry.version().place();
-        final StateMachine.Applied<S, R> applied =
-                machine.apply(state, settings.commands().decode(entry.command()), entry.sender(), place);
+        final S before = state;
+        final C command = settings.commands().decode(entry.command());
+        final StateMachine.Applied<S, R> applied = machine.apply(state, command, entry.sender(), place);
         state = applied.state();
         store(entry);
-        report.onState(effect.isCertain() ? version : null, state);
+        if (report.isWatched()) {
+            report.onApplied(AppliedEntries.of(version, effect.isCertain(), before, command, entry.sender(), applied));
+        }
         // The others may give the place of an uncertain command to another one. A durable state waits for the disks
         // anyway.
         if (!effect.isSpacer() && (effect.isCertain() || clients.isDurable())) {
@@ -201,9 +204,13 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
             report.onOtherDurability(settings.isDurable());
         }
         checkpoint = null;
+        final S before = state;
         state = LogReplay.after(entry, state, version, machine, settings.commands());
         store(entry);
-        report.onState(version, state);
+        if (report.isWatched()) {
+            report.onApplied(
+                    AppliedEntries.of(version, true, before, null, null, new StateMachine.Applied<>(state, null)));
+        }
         clients.onApplied(state, entry.version(), 0, null, 0);
     }
 

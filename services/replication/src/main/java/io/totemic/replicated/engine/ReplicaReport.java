@@ -18,7 +18,7 @@ import io.totemic.replicated.engine.core.Replica;
 import io.totemic.replicated.engine.core.ReplicaEffect;
 import io.totemic.replicated.engine.core.Shortage;
 import io.totemic.replicated.engine.core.Standing;
-import io.totemic.replicated.engine.core.Version;
+import io.totemic.spi.AppliedEntry;
 import io.totemic.spi.ReplicaRegistry;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -241,8 +241,13 @@ final class ReplicaReport {
         }
     }
 
-    void onState(final Version version, final Object state) {
-        resources.registration().onState(version, state);
+    /** Whether the test kit wants to hear of each entry. */
+    boolean isWatched() {
+        return resources.registration().watch() != null;
+    }
+
+    void onApplied(final AppliedEntry entry) {
+        resources.registration().watch().onApplied(group, entry);
     }
 
     /** These nodes hold the state, which is set to so many replicas, or 0. */
