@@ -79,7 +79,7 @@ final class Hold implements Stay {
         return isLeft() ? outer : this;
     }
 
-    /** The locks that the calling thread has entered, in all tables. A callback does not hold those that it inherits. */
+    /** The locks that this thread has entered, in all tables. A callback does not hold those that it inherits. */
     static List<Witness.Entered> ofThread() {
         final List<Witness.Entered> all = new ArrayList<>();
         for (final Stay stay : ThreadStays.current()) {

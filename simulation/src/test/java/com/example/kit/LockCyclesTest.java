@@ -13,7 +13,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.totemic.simulation.kit.BlockingCode;
 import io.totemic.simulation.kit.Seeds;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Lock;
 import org.junit.jupiter.api.Test;
 
 /** Threads that wait for each other's locks fail the test, although it does not await them. */
@@ -65,10 +64,12 @@ final class LockCyclesTest {
         passes(cluster -> {
             final var both = cluster.startThread(1, "ab", takes("a", "b"));
             cluster.startThread(1, "ba", totemic -> {
-                final Lock held = totemic.lock("b");
-                held.lock();
-                assertThat(totemic.lock("a").tryLock(10, TimeUnit.SECONDS)).isFalse();
-                held.unlock();
+                totemic.lock("b").lock();
+                try {
+                    assertThat(totemic.lock("a").tryLock(10, TimeUnit.SECONDS)).isFalse();
+                } finally {
+                    totemic.lock("b").unlock();
+                }
             });
             cluster.await(both, ofSeconds(30));
         });

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 final class LoggedFailuresTest {
 
     private static final Redelivery TWICE = Redelivery.DEFAULT.withMaxAttempts(2);
-    private static final Runnable UNSTORABLE = () -> {};
+    private static final Object UNSTORABLE = (Runnable) LoggedFailuresTest::broken;
 
     private static final BlockingCode LISTENER = totemic -> {
         totemic.topic("news", String.class).subscribe(From.oldest(), "", (place, key, value) -> broken());

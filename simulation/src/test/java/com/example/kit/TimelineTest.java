@@ -56,8 +56,10 @@ final class TimelineTest {
                 .containsOnlyOnce(
                         "client-1 map stock: puts \"tea\\n\" = 10 (was absent), version V",
                         "client-1 map stock: adds -1 to \"tea\\n\" (now 9 of version V), version V",
-                        "client-1 map stock: REFUSED: puts \"tea\\n\" = 7 if it has version V, but the entry is 9 of version V",
-                        "client-1 map stock: REFUSED: puts \"milk\" = 2, fence \"f\" with token V, but the fence has seen the later token V");
+                        "client-1 map stock: REFUSED: puts \"tea\\n\" = 7 if it has version V,"
+                                + " but the entry is 9 of version V",
+                        "client-1 map stock: REFUSED: puts \"milk\" = 2, fence \"f\" with token V,"
+                                + " but the fence has seen the later token V");
     }
 
     @Test
@@ -87,8 +89,10 @@ final class TimelineTest {
                         "client-1 topic orders: subscriber 1 has handled event V, key \"ann\"",
                         "client-1 queue fees: puts job fee-1 = 5",
                         "client-1 queue fees: is handed job fee-1 = 5, attempt 1",
-                        "client-1 queue fees: the handler of job fee-1 fails with java.lang.IllegalStateException: no\\ndatabase",
-                        "cluster queue fees: job fee-1 is back in the queue: java.lang.IllegalStateException: no\\ndatabase",
+                        "client-1 queue fees: the handler of job fee-1 fails with"
+                                + " java.lang.IllegalStateException: no\\ndatabase",
+                        "cluster queue fees: job fee-1 is back in the queue:"
+                                + " java.lang.IllegalStateException: no\\ndatabase",
                         "client-1 queue fees: is handed job fee-1 = 5, attempt 2",
                         "client-1 queue fees: reports job fee-1 as done",
                         "client-1 election billing: begins its term, token V",

@@ -9,18 +9,22 @@ import io.totemic.async.Witness.Side;
 import io.totemic.lock.LockEngine;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 /** Finds threads that wait for each other's locks. Only a waiter can be in a cycle, so other holders are not known. */
 final class LockCycles {
 
     /** A cycle that an interrupt could end, or that depends on the order in a line, counts after this time. */
     private static final long LASTING_NS = Duration.ofSeconds(5).toNanos();
+
+    private static final int FRAMES_SHOWN = 14;
 
     private record Waiter(Strand strand, Side wanted, boolean isInterruptible, List<Entered> entered, long sinceNs) {}
 
@@ -71,7 +75,7 @@ final class LockCycles {
                     .append(holds(next, waiter.wanted) ? ", which is held by " : ", in line behind ")
                     .append(next.strand)
                     .append(':')
-                    .append(Frames.show(waiter.strand.thread));
+                    .append(stackOf(waiter));
         }
         findings.add(text + "\nTake locks in the same order everywhere, or use tryLock with a timeout", null);
     }
@@ -115,6 +119,17 @@ final class LockCycles {
         return one.key().equals(other.key())
                 && one.table().equals(other.table())
                 && !(one.isShared() && other.isShared());
+    }
+
+    /** The user's frames. The thread that closes a cycle is not parked yet, but in the kit. */
+    private static String stackOf(final Waiter waiter) {
+        return Arrays.stream(waiter.strand.thread.getStackTrace())
+                .dropWhile(frame -> !Frames.isUser(frame.getClassName()))
+                .takeWhile(frame -> !Frames.isKit(frame.getClassName()))
+                .filter(frame -> Frames.isUser(frame.getClassName()))
+                .limit(FRAMES_SHOWN)
+                .map(frame -> "\n    at " + frame)
+                .collect(Collectors.joining());
     }
 
     private static String nameOf(final Side side) {

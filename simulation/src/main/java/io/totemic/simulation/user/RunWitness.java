@@ -36,7 +36,7 @@ public final class RunWitness extends Witness {
     private final UserCode code;
     private final Seams seams;
     private final LockCycles cycles;
-    private final Map<Object, Integer> subscribers = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, Integer> subscribers = new IdentityHashMap<>();
 
     /** Listens until {@link #close}. */
     public RunWitness(final UserCode code) {
