@@ -121,6 +121,16 @@ public final class DrivenRun {
         onStarted = newOnStarted;
     }
 
+    /** The settings of the cluster. */
+    public ClusterSettings settings() {
+        return settings;
+    }
+
+    /** Whether this node holds a lock, or an office such as that of a leader or singleton. False without the agent. */
+    public boolean isHolder(final NodeId node) {
+        return replicas != null && isUp(node) && replicas.isHolder(processOf(node));
+    }
+
     /** What runs the code of the user; empty in a run without the agent. */
     public Optional<UserCode> userCode() {
         return Optional.ofNullable(userCode);
@@ -411,7 +421,8 @@ public final class DrivenRun {
         userCode().ifPresent(code -> all.addAll(code.findings().texts()));
         if (scheduling.foreignThread() != null) {
             all.add("thread " + scheduling.foreignThread()
-                    + " submitted a task to the simulation, but is not one of its threads");
+                    + " submitted a task to the simulation, but is not one of its threads."
+                    + " Start it in the test method, or with startThread");
         }
         return all;
     }

@@ -89,9 +89,17 @@ final class LoggedFailuresTest {
     }
 
     @Test
-    void shouldFailForADeadJob() {
+    void shouldFailForAJobThatIsDeadOrKeepsFailing() {
         assertThat(failureOf(inThread(HANDLER)))
                 .contains("a job is dead: job fee-1 of queue fees, after 2 attempts", "no database");
+        assertThat(failureOf(cluster -> {
+                    cluster.startThread(1, "main", totemic -> {
+                        totemic.queue("fees", String.class).consume(1, job -> broken());
+                        totemic.queue("fees", String.class).putAndWait("fee-1", "fee");
+                    });
+                    cluster.runFor(ofSeconds(15));
+                }))
+                .contains("a job keeps failing, and would die: job fee-1 of queue fees", "no database");
     }
 
     @Test

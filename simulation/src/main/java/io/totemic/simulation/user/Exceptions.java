@@ -86,7 +86,8 @@ final class Exceptions {
                 thrown.add(new Thrown(
                         strand,
                         context,
-                        "a write to " + state + " has failed in " + caller + " on " + context.name(),
+                        "a write to " + state + " has failed in " + caller
+                                + (context.owner() == null ? "" : " on " + context.name()),
                         failure));
             }
         }

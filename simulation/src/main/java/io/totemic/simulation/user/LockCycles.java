@@ -38,6 +38,10 @@ final class LockCycles {
     }
 
     void onWait(final Strand strand, final Side wanted, final boolean isInterruptible, final List<Entered> entered) {
+        if (strand.context.owner() == null) {
+            // The test may hold a lock through a node that it crashes. If it waits in vain, it fails anyway.
+            return;
+        }
         final Waiter waiter = new Waiter(strand, wanted, isInterruptible, entered, nowNs.getAsLong());
         waiters.put(strand, waiter);
         if (!entered.isEmpty()) {

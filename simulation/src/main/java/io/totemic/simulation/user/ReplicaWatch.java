@@ -173,6 +173,11 @@ public final class ReplicaWatch {
                 .forEach(grant -> log(grant, () -> "holds " + grant.lock() + ", token " + shown(grant.token)));
     }
 
+    /** Whether this process holds a lock or an office. */
+    public boolean isHolder(final Owner process) {
+        return held.values().stream().flatMap(List::stream).anyMatch(grant -> grant.holder.equals(process.name()));
+    }
+
     /** Who holds what, for the message of a test that has waited in vain. */
     public String describeHolders() {
         return held.values().stream()

@@ -103,9 +103,7 @@ public final class RunWitness extends Witness {
         final Throwable cause = Excuses.unwrapped(failure);
         log(() -> "queue " + queue + ": the handler of job " + Words.id(job)
                 + (cause == null ? " returns" : " fails with " + Failures.describe(cause)));
-        if (cause != null) {
-            jobs.onFailed(context(), queue, job, cause);
-        }
+        jobs.onAttemptOver(context(), queue, job, cause);
     }
 
     @Override

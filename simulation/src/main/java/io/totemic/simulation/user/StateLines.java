@@ -38,7 +38,7 @@ final class StateLines {
             MapLines.add(lines, before, after);
         } else if (entry.before() instanceof QueueState before && entry.after() instanceof QueueState after) {
             QueueLines.add(lines, before, after).forEach(dead -> jobs.onDead(name, dead));
-            jobs.onOutage(name, after.isInOutage());
+            jobs.onState(name, after);
         } else if (entry.command() instanceof TopicCommand.Publish publish) {
             addPublished(lines, publish);
         } else if (isOfUser && entry.command() != null) {

@@ -74,6 +74,7 @@ final class PendingWritesAtCloseTest {
     @EnumSource
     void shouldThrowForAWriteThatHasFailedUnreadBefore(final Subject kind) {
         kind.check((cluster, subject) -> {
+            cluster.tolerate(NotDoneException.class);
             final SharedMap<String, String> map = subject.map("paid", String.class, String.class);
             cluster.await(map.setLimitBytes(2_000), Subject.MINUTE);
             map.put("too large", "x".repeat(5_000));

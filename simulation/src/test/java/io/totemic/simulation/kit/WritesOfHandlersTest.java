@@ -125,6 +125,7 @@ final class WritesOfHandlersTest {
     @EnumSource
     void shouldDeliverAnEventAgainBeforeAnyLaterOne(final Subject kind) {
         kind.check((cluster, subject) -> {
+            cluster.tolerate(DoNotRetryException.class).tolerate(IllegalStateException.class);
             final Topic<Integer> orders = subject.topic("orders", Integer.class);
             final AtomicBoolean isDown = new AtomicBoolean(true);
             final AtomicInteger failures = new AtomicInteger();
@@ -158,6 +159,7 @@ final class WritesOfHandlersTest {
     @EnumSource
     void shouldDeliverAnEventAgainWhoseWriteHasFailed(final Subject kind) {
         kind.check((cluster, subject) -> {
+            cluster.tolerate(NotDoneException.class);
             final SharedMap<String, String> paid = smallMap(cluster, subject);
             final Topic<Integer> orders = subject.topic("orders", Integer.class);
             orders.subscribe(
@@ -177,6 +179,7 @@ final class WritesOfHandlersTest {
     @EnumSource
     void shouldMakeAGapOfAnEventThatTheRetentionOvertakes(final Subject kind) {
         kind.check((cluster, subject) -> {
+            cluster.tolerate(IllegalStateException.class);
             final Topic<Integer> orders = subject.topic("orders", Integer.class);
             cluster.await(orders.setRetention(TopicSettings.of(Integer.class).withMaxEvents(2)), Subject.MINUTE);
             final List<String> heard = new ArrayList<>();
