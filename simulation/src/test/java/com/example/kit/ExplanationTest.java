@@ -266,7 +266,9 @@ final class ExplanationTest {
                         }),
                         ofSeconds(30))))
                 .containsPattern("in the first run:  [\\d.]+ s  node 1 +\\| takes order-1\n")
-                .containsPattern("in the second run: [\\d.]+ s  node 1 +\\| takes order-2\n");
+                .containsPattern("in the second run: [\\d.]+ s  node 1 +\\| takes order-2\n")
+                .containsPattern("in the first run:  [\\d.]+ s  node 1 +[^|\n]*orders.*order-1")
+                .containsPattern("in the second run: [\\d.]+ s  node 1 +[^|\n]*orders.*order-2");
     }
 
     @Test

@@ -68,6 +68,8 @@ record FailureFiles(String test, FailedRun run) {
                 "Times are virtual. A line with | is what code on that node has logged or printed.",
                 "A holder is named when it is chosen. After a start or a failure, its code learns of that only when the"
                         + " takeover delay is over.",
+                "A version such as 9/557062 names a write, event or grant; the later one has the greater number.",
+                "A write is listed once, when the first replica makes it.",
                 ""));
         lines.forEach(line -> text.add(line.toString()));
         text.add(new RunLog.Line(0, run.at().toNanos(), "test", 0, RunLog.Kind.FAULT, "FAILS").toString());
@@ -82,7 +84,9 @@ record FailureFiles(String test, FailedRun run) {
                 cluster().healedAtNs(),
                 run.what(),
                 "",
-                remarks(lines));
+                remarks(lines.stream()
+                        .filter(line -> line.kind() != RunLog.Kind.DATA)
+                        .toList()));
         final long firstFaultNs = run.applied().stream()
                 .filter(step -> !(step.action() instanceof Action.Start))
                 .mapToLong(step -> Math.max(0, step.atNs() - LEAD.toNanos()))

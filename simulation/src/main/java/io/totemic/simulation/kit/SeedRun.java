@@ -25,7 +25,6 @@ public final class SeedRun {
     private final long seed;
     private final SimulatedCluster cluster;
     private Optional<StepLog> steps = Optional.empty();
-    private List<RunLog.Line> timeline = List.of();
     private String hash;
     private boolean hasEnded;
     private FailedRun failed;
@@ -59,9 +58,6 @@ public final class SeedRun {
     public String finish() {
         cluster.check();
         hash = cluster.hash();
-        if (steps.isPresent()) {
-            timeline = cluster.anyUserCode().orElseThrow().log().lines();
-        }
         cluster.checkWaits();
         return hash;
     }
@@ -79,8 +75,7 @@ public final class SeedRun {
 
     /** Notes that the run has failed at this moment, and returns its {@link #failure}. */
     public SimulationFailure fail(final Throwable thrown) {
-        // Ending the run lets its threads print and throw, which is no part of the story.
-        cluster.anyUserCode().ifPresent(code -> code.log().close());
+        endTimeline();
         failed = new FailedRun(
                 cluster,
                 failure(thrown),
@@ -116,6 +111,15 @@ public final class SeedRun {
         cluster.anyUserCode().ifPresent(UserCode::close);
     }
 
+    /** Ending the run lets its threads print and throw, which is no part of the story. */
+    void endTimeline() {
+        cluster.anyUserCode().ifPresent(code -> code.log().close());
+    }
+
+    private List<RunLog.Line> timeline() {
+        return cluster.anyUserCode().orElseThrow().log().lines();
+    }
+
     Optional<FailedRun> failed() {
         return Optional.ofNullable(failed);
     }
@@ -129,7 +133,7 @@ public final class SeedRun {
         if (!first.hash.equals(hash)) {
             throw new SimulationFailure(
                     "seed " + seed + " was run twice with different results, so a failure could not be replayed.\n"
-                            + steps.map(second -> RunDifference.inTimelines(first.timeline, timeline)
+                            + steps.map(second -> RunDifference.inTimelines(first.timeline(), timeline())
                                             + first.steps.orElseThrow().firstDifferenceTo(second) + "\n")
                                     .orElse("Without the agent, the system clock and random numbers differ too.\n")
                             + "Usual causes: static or shared state that outlives a run; iteration over a HashMap or"

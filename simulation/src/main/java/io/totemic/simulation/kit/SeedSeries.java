@@ -74,6 +74,7 @@ public final class SeedSeries implements AutoCloseable {
                         .forEach((goal, isReached) -> reached.merge(goal, isReached, Boolean::logicalOr)));
         if (begun == 1) {
             first = run;
+            first.endTimeline();
         } else if (begun == 2 && first != null) {
             run.requireSameAs(first);
             first = null;
