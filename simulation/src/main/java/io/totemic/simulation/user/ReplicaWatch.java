@@ -4,6 +4,7 @@
  */
 package io.totemic.simulation.user;
 
+import java.util.SequencedMap;
 import io.totemic.annotation.InternalApi;
 import io.totemic.lock.engine.LockQueues;
 import io.totemic.protocol.NodeId;
@@ -30,6 +31,9 @@ public final class ReplicaWatch {
     /** Comparing takes as long as a state is large, so after this many times only some states are compared. */
     private static final int COMPARED_ALWAYS = 500;
 
+    /** The entries of a replica that lags further behind are logged again. */
+    private static final int VERSIONS_KEPT = 100_000;
+
     private static final int LOCKS_SHOWN = 50;
     private static final int HOLDERS_IN_MESSAGE = 5;
     private static final int TEXT_MAX = 300;
@@ -40,10 +44,11 @@ public final class ReplicaWatch {
     private final class Watched {
         final boolean isOfUser;
         final StateLines lines;
-        final Set<Object> logged = new HashSet<>();
 
-        /** The versions after which the holders were looked at; null once the state has shown that it has no locks. */
-        Set<Object> reached = new HashSet<>();
+        /** The latest versions that a replica has reached, and whether one was certain of that. */
+        final SequencedMap<Object, Boolean> reached = new LinkedHashMap<>();
+
+        boolean mayHaveLocks = true;
 
         Watched(final String group) {
             isOfUser = StateTypes.of(group)
@@ -79,10 +84,15 @@ public final class ReplicaWatch {
     public void watch(final Owner owner, final ReplicaRegistry registry) {
         registry.watch((group, entry) -> {
             final Watched state = watched.computeIfAbsent(group, Watched::new);
-            if (state.logged.add(entry.version())) {
+            final Boolean wasCertain = state.reached.putIfAbsent(entry.version(), entry.isCertain());
+            if (wasCertain == null) {
                 state.lines.add(entry);
+                if (state.reached.size() > VERSIONS_KEPT) {
+                    state.reached.pollFirstEntry();
+                }
             }
-            if (entry.isCertain() && state.reached != null && state.reached.add(entry.version())) {
+            if (entry.isCertain() && state.mayHaveLocks && !Boolean.TRUE.equals(wasCertain)) {
+state.reached.put(entry.version(), true);
                 changed.put(group, registry);
             }
             if (entry.isCertain() && state.isOfUser) {
@@ -144,9 +154,7 @@ public final class ReplicaWatch {
     private void logHolders(final String group, final ReplicaRegistry registry) {
         final Object content = registry.contentOf(group);
         if (!(content instanceof LockQueues locks)) {
-            if (!held.containsKey(group)) {
-                watched.get(group).reached = null;
-            }
+            watched.get(group).mayHaveLocks = held.containsKey(group);
             return;
         }
         final List<Grant> now = new ArrayList<>();

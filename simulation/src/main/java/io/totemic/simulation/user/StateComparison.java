@@ -27,6 +27,14 @@ final class StateComparison {
     /** The innermost values that differ, and the fields that lead to them. */
     record Difference(String path, Object first, Object second) {}
 
+    /** Reflection copies all fields of a class for each question, and each copy makes its own accessor. */
+    private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
+        @Override
+        protected List<Field> computeValue(final Class<?> type) {
+            return fieldsOf(type);
+        }
+    };
+
     /** Ends cycles. */
     private final Set<Object> open = Collections.newSetFromMap(new IdentityHashMap<>());
 
@@ -111,15 +119,25 @@ final class StateComparison {
     }
 
     private boolean haveSameFields(final Object first, final Object second) {
-        for (Class<?> type = first.getClass(); !type.getModule().isNamed(); type = type.getSuperclass()) {
-            for (final Field field : type.getDeclaredFields()) {
-                final boolean isState = (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0;
-                if (isState && !field.isSynthetic() && !isSameIn(field, first, second)) {
-                    return false;
-                }
+        for (final Field field : FIELDS.get(first.getClass())) {
+            if (!isSameIn(field, first, second)) {
+                return false;
             }
         }
         return true;
+    }
+
+    private static List<Field> fieldsOf(final Class<?> leaf) {
+        final List<Field> fields = new ArrayList<>();
+        for (Class<?> type = leaf; !type.getModule().isNamed(); type = type.getSuperclass()) {
+            for (final Field field : type.getDeclaredFields()) {
+                if ((field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0 && !field.isSynthetic()) {
+                    field.setAccessible(true);
+                    fields.add(field);
+                }
+            }
+        }
+        return fields;
     }
 
     private boolean isSameIn(final Field field, final Object first, final Object second) {
@@ -137,7 +155,6 @@ final class StateComparison {
 
     private static Object read(final Field field, final Object holder) {
         try {
-            field.setAccessible(true);
             return field.get(holder);
         } catch (final IllegalAccessException e) {
             throw new IllegalStateException(e);
