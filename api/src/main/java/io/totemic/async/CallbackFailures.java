@@ -32,9 +32,9 @@ public final class CallbackFailures {
 
     /** For a repetition that would flood the log. */
     public static void unlogged(final Throwable thrown, final String format, final Object... values) {
-        final Witness witness = Witness.current();
-        if (!witness.equals(Witness.NONE)) {
-            witness.onCallbackFailed(MessageFormatter.basicArrayFormat(format, values), thrown);
+        final Onlooker onlooker = Onlooker.current();
+        if (!onlooker.equals(Onlooker.NONE)) {
+            onlooker.onCallbackFailed(MessageFormatter.basicArrayFormat(format, values), thrown);
         }
     }
 

@@ -49,19 +49,19 @@ public final class FailedWrites {
         owners.forEach(owner -> count(owner, counted));
         count(CalledWrites.ofThread(), counted);
         final Reply<T> reply = write instanceof Reply<T> same ? same : replyOf(write);
-        final Witness.Write witness = Witness.current().onWrite(state);
+        final Onlooker.Write onlooker = Onlooker.current().onWrite(state);
         reply.discountDependant();
         final var _ = reply.whenComplete((result, thrown) -> {
             final Throwable cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
             final Throwable failure = cause instanceof CancellationException ? null : cause;
             if (failure != null) {
-                witness.onFailed(failure);
+                onlooker.onFailed(failure);
                 log(failure);
             }
             counted.forEach(each -> each.onOver(failure));
         });
         reply.onRead(() -> {
-            witness.onRead();
+            onlooker.onRead();
             counted.forEach(CalledWrites.Write::onRead);
         });
         return reply;

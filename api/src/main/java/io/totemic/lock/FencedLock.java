@@ -7,7 +7,7 @@ package io.totemic.lock;
 import io.totemic.NamePrefix;
 import io.totemic.annotation.InternalApi;
 import io.totemic.async.Deadline;
-import io.totemic.async.Witness;
+import io.totemic.async.Onlooker;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.ThreadLocks.Outcome;
 import io.totemic.replicated.Place;
@@ -162,14 +162,14 @@ public final class FencedLock implements Lock {
 
     /** Only a wait without a deadline can be part of a deadlock. */
     private <X extends Exception> Outcome awaitGrant(final Waiting<X> waiting) throws X {
-        final Witness witness = Witness.current();
-        if (!witness.equals(Witness.NONE)) {
-            witness.onLockWait(locks.sideOf(key, isShared()), waiting instanceof Interruptibly, Hold.ofThread());
+        final Onlooker onlooker = Onlooker.current();
+        if (!onlooker.equals(Onlooker.NONE)) {
+            onlooker.onLockWait(locks.sideOf(key, isShared()), waiting instanceof Interruptibly, Hold.ofThread());
         }
         try {
             return waiting.request(null);
         } finally {
-            witness.onLockWaitOver();
+            onlooker.onLockWaitOver();
         }
     }
 

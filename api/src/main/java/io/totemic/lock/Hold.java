@@ -6,11 +6,11 @@ package io.totemic.lock;
 
 import io.totemic.async.Deadline;
 import io.totemic.async.LockScope;
+import io.totemic.async.Onlooker;
 import io.totemic.async.OpenTerm;
 import io.totemic.async.OpenTerms;
 import io.totemic.async.Stay;
 import io.totemic.async.ThreadStays;
-import io.totemic.async.Witness;
 import io.totemic.lock.LockTable.Mode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -80,12 +80,12 @@ final class Hold implements Stay {
     }
 
     /** The locks that this thread has entered, in all tables. A callback does not hold those that it inherits. */
-    static List<Witness.Entered> ofThread() {
-        final List<Witness.Entered> all = new ArrayList<>();
+    static List<Onlooker.Entered> ofThread() {
+        final List<Onlooker.Entered> all = new ArrayList<>();
         for (final Stay stay : ThreadStays.current()) {
             if (stay instanceof Hold hold && hold.thread.equals(Thread.currentThread()) && !hold.isLeft()) {
                 final var side = hold.locks.sideOf(hold.key, hold.count(Mode.EXCLUSIVE) == 0);
-                all.add(new Witness.Entered(side, hold.held::isHeld));
+                all.add(new Onlooker.Entered(side, hold.held::isHeld));
             }
         }
         return all;

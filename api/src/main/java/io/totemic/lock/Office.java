@@ -6,11 +6,11 @@ package io.totemic.lock;
 
 import io.totemic.annotation.InternalApi;
 import io.totemic.async.LockScope.Standing;
+import io.totemic.async.Onlooker;
 import io.totemic.async.OpenTerm;
 import io.totemic.async.OpenTerms;
 import io.totemic.async.Stay;
 import io.totemic.async.ThreadStays;
-import io.totemic.async.Witness;
 import io.totemic.replicated.Place;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -36,7 +36,7 @@ public final class Office implements Term, Stay {
         this.lock = lock;
         grant = lock.grant();
         token = lock.token();
-        Witness.current().onTerm(title, token, over);
+        Onlooker.current().onTerm(title, token, over);
     }
 
     @Override

@@ -6,7 +6,7 @@ package io.totemic.lock;
 
 import io.totemic.NamePrefix;
 import io.totemic.annotation.InternalApi;
-import io.totemic.async.Witness;
+import io.totemic.async.Onlooker;
 import io.totemic.lock.LockTable.Mode;
 import java.time.Duration;
 import java.util.HashMap;
@@ -56,8 +56,8 @@ public abstract class ThreadLocks {
         return LockEngine.DEFAULT_TABLE;
     }
 
-    final Witness.Side sideOf(final String key, final boolean isShared) {
-        return new Witness.Side(table(), key, isShared);
+    final Onlooker.Side sideOf(final String key, final boolean isShared) {
+        return new Onlooker.Side(table(), key, isShared);
     }
 
     final String fullNameOf(final String key) {

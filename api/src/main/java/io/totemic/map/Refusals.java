@@ -7,11 +7,11 @@ package io.totemic.map;
 import io.totemic.UnsendableMessageException;
 import io.totemic.annotation.InternalApi;
 import io.totemic.async.CalledWrites;
+import io.totemic.async.Onlooker;
 import io.totemic.async.OpenTerms;
 import io.totemic.async.PendingWrite;
 import io.totemic.async.Reply;
 import io.totemic.async.Stay;
-import io.totemic.async.Witness;
 import io.totemic.map.ReplicatedMap.NotDone;
 import io.totemic.replicated.ReplicatedStateMachine;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
@@ -66,7 +66,7 @@ public final class Refusals {
             final Optional<String> refusal = stay.refusal();
             if (refusal.isPresent()) {
                 write.end();
-                Witness.current().onLapsedWrite(refusal.get());
+                Onlooker.current().onLapsedWrite(refusal.get());
                 throw new NotDoneException(Reason.REFUSED, refusal.get());
             }
         }
@@ -112,7 +112,7 @@ public final class Refusals {
         }
         final String explanation =
                 thrown instanceof UnsendableMessageException ? thrown.getMessage() : "the codec has thrown " + thrown;
-        Witness.current().onUnsendableWrite(explanation);
+        Onlooker.current().onUnsendableWrite(explanation);
         return new NotDone<>(Reason.REFUSED, explanation);
     }
 

@@ -10,8 +10,8 @@ import io.totemic.async.CalledWrites;
 import io.totemic.async.ExitWatch;
 import io.totemic.async.Gate;
 import io.totemic.async.JobObserver;
+import io.totemic.async.Onlooker;
 import io.totemic.async.Stay;
-import io.totemic.async.Witness;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Shown;
 import io.totemic.queue.data.Ending;
@@ -119,7 +119,7 @@ final class JobRunner<T> {
         final RunningJob<T> job = new RunningJob<>(delivery, value, source.callbacks);
         final Stay claim = new ClaimStay(source.activities.terms(), delivery.withoutValue());
         final JobObserver observer = source.activities.observer();
-        Witness.current().onAttempt(source.queue, job.id(), job.attempt());
+        Onlooker.current().onAttempt(source.queue, job.id(), job.attempt());
         stageOf(() -> observer.observeRun(
                         source.queue,
                         job.id(),
@@ -140,7 +140,7 @@ final class JobRunner<T> {
     }
 
     private void tellEnd(final Delivery delivery, final Throwable failure) {
-        Witness.current().onAttemptOver(source.queue, delivery.claim().id(), delivery.attempt(), failure);
+        Onlooker.current().onAttemptOver(source.queue, delivery.claim().id(), delivery.attempt(), failure);
     }
 
     private static CompletionStage<?> stageOf(final Callable<CompletionStage<?>> start) {

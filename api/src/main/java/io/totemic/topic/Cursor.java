@@ -5,7 +5,7 @@
 package io.totemic.topic;
 
 import io.totemic.async.CallbackFailures;
-import io.totemic.async.Witness;
+import io.totemic.async.Onlooker;
 import io.totemic.log.NodeLoggers;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
@@ -200,7 +200,7 @@ final class Cursor<T> implements Flow.Subscription {
             hasHadDemand = true;
             final TopicEvent<T> next = takeUnsent();
             passed = beforeLast;
-            Witness.current().onEvent(range.topic, this, next);
+            Onlooker.current().onEvent(range.topic, this, next);
             to.onNext(next);
         }
         if (demand.get() > 0 && !hasUnsent()) {

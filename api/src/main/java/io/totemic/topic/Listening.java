@@ -7,7 +7,7 @@ package io.totemic.topic;
 import io.totemic.async.CallbackFailures;
 import io.totemic.async.CalledWrites;
 import io.totemic.async.Gate;
-import io.totemic.async.Witness;
+import io.totemic.async.Onlooker;
 import io.totemic.protocol.Shown;
 import io.totemic.queue.DoNotRetryException;
 import io.totemic.queue.Failures;
@@ -87,7 +87,7 @@ final class Listening<T> implements Flow.Subscriber<TopicEvent<T>> {
         if (failure != null) {
             CallbackFailures.warn(Cursor.LOG, failure, "A listener of topic {} skips {}", topic, nameOf(event));
         }
-        Witness.current().onEventHandled(topic, cursor, event);
+        Onlooker.current().onEventHandled(topic, cursor, event);
         failures = 0;
         backoff = FIRST_BACKOFF;
         obstacle = null;

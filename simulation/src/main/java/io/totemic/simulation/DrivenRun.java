@@ -26,7 +26,7 @@ import io.totemic.simulation.schedule.Schedule;
 import io.totemic.simulation.user.Owner;
 import io.totemic.simulation.user.ReplicaWatch;
 import io.totemic.simulation.user.RunLog;
-import io.totemic.simulation.user.RunWitness;
+import io.totemic.simulation.user.RunOnlooker;
 import io.totemic.simulation.user.UserCode;
 import io.totemic.spi.NodeResources;
 import io.totemic.spi.NodeServices;
@@ -68,7 +68,7 @@ public final class DrivenRun {
     private final UserCode userCode;
 
     private final ReplicaWatch replicas;
-    private final RunWitness witness;
+    private final RunOnlooker onlooker;
     private final SimulatedNetwork network;
     private final SimulatedNodes nodes;
     private final TreeMap<NodeId, NodeActors> actors = new TreeMap<>();
@@ -98,8 +98,8 @@ public final class DrivenRun {
         workload = new Workload(scheduling, trace, groups.stallNs());
         tasks = new NodeTasks(scheduling, this::onActorFailure);
         userCode = hasAgent ? new UserCode(scheduling, seed) : null;
-        witness = hasAgent ? new RunWitness(userCode) : null;
-        replicas = hasAgent ? new ReplicaWatch(userCode, witness) : null;
+        onlooker = hasAgent ? new RunOnlooker(userCode) : null;
+        replicas = hasAgent ? new ReplicaWatch(userCode, onlooker) : null;
         scheduling.watchTasks(hasAgent ? new UserTasks(userCode, replicas, tasks, () -> !failures.isEmpty()) : tasks);
         if (hasAgent) {
             PekkoLog.listen(system.shared(), userCode);
@@ -436,7 +436,7 @@ public final class DrivenRun {
     public void finishUserCode() {
         if (userCode != null) {
             userCode.finish();
-            witness.finish();
+            onlooker.finish();
             replicas.compareAll();
         }
     }
@@ -480,7 +480,7 @@ public final class DrivenRun {
     /** Ends the threads of the user's code. What they do in their {@code finally} blocks is no finding. */
     void endThreads() {
         if (userCode != null) {
-            witness.close();
+            onlooker.close();
             userCode.close();
         }
     }

@@ -15,9 +15,13 @@ import io.totemic.lock.LeaderElection;
 import io.totemic.map.NotDoneException;
 import io.totemic.queue.Redelivery;
 import io.totemic.replicated.Place;
+import io.totemic.roles.Redundancy;
+import io.totemic.roles.Roles;
 import io.totemic.simulation.kit.BlockingCode;
+import io.totemic.simulation.kit.ServicePerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.topic.From;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -77,6 +81,35 @@ final class LoggedFailuresTest {
                 .contains("no database", "The listener of a leader election");
         assertThat(failureOf(inThread(totemic -> totemic.election("billing").run(term -> broken()))))
                 .contains("no database", "The work of election billing");
+    }
+
+    private static Consumer<SimulatedCluster> withRoles(final Runnable onActive, final Consumer<Roles> use) {
+        return cluster -> {
+            final ServicePerNode<Roles> roles = cluster.openOnEach(node ->
+                    Roles.open(node, "import", List.of("eu"), Redundancy.of(1, 0), new Roles.Listener() {
+                        @Override
+                        public void onActive(final String work, final Place token) {
+                            onActive.run();
+                        }
+
+                        @Override
+                        public void onReleased(final String work) {}
+                    }));
+            inThread(totemic -> use.accept(roles.on(1))).accept(cluster);
+        };
+    }
+
+    @Test
+    void shouldFailForTheListenerOrReceiverOfRoles() {
+        assertThat(failureOf(withRoles(LoggedFailuresTest::broken, roles -> {})))
+                .contains("no database", "this node gives up eu");
+        assertThat(failureOf(withRoles(
+                        () -> {},
+                        roles -> roles.receive(String.class, String.class, (work, message) -> {
+                                    throw new IllegalStateException("no database");
+                                })
+                                .tell("eu", "hello"))))
+                .contains("no database", "The receiver of eu");
     }
 
     @Test

@@ -38,9 +38,15 @@ final class TimelineTest {
     @Test
     void shouldShowWritesAndTheirRefusals() {
         assertThat(linesOf(totemic -> {
+                    final var sales = totemic.topic("sales", Long.class);
                     final var stock = totemic.map("stock", String.class, Long.class);
                     final Place first =
                             stock.put("tea\n", 10L).toCompletableFuture().join();
+                    stock.transactAndWait(tx -> {
+                        stock.put(tx, "rum", 3L);
+                        sales.publish(tx, "rum", 1L);
+                        return 0;
+                    });
                     stock.add("tea\n", -1).toCompletableFuture().join();
                     stock.replace("tea\n", first, 7L).toCompletableFuture().join();
                     stock.fencedBy("f", new Place(1, 2))
@@ -55,6 +61,8 @@ final class TimelineTest {
                 }))
                 .containsOnlyOnce(
                         "client-1 map stock: puts \"tea\\n\" = 10 (was absent), version V",
+                        "client-1 map stock: puts \"rum\" = 3 (was absent), version V, in a transaction",
+                        "client-1 map stock: sends 1 to topic sales, version V, in a transaction",
                         "client-1 map stock: adds -1 to \"tea\\n\" (now 9 of version V), version V",
                         "client-1 map stock: REFUSED: puts \"tea\\n\" = 7 if it has version V,"
                                 + " but the entry is 9 of version V",

@@ -4,6 +4,7 @@
  */
 package io.totemic.roles;
 
+import io.totemic.async.CallbackFailures;
 import io.totemic.async.Refresh;
 import io.totemic.lock.Office;
 import io.totemic.post.Parcel;
@@ -44,7 +45,8 @@ record ReceiverCalls<M, A>(Post<M, A> post, Roles.Receiver<M, A> receiver, Execu
             try {
                 return CompletableFuture.completedFuture(receiver.onMessage(work, message));
             } catch (final Exception thrown) {
-                OpenRoles.LOG.warn("The receiver of {} has failed, which the sender is told", work, thrown);
+                CallbackFailures.warn(
+                        OpenRoles.LOG, thrown, "The receiver of {} has failed, which the sender is told", work);
                 throw thrown;
             }
         });

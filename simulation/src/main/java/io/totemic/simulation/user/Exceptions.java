@@ -4,7 +4,7 @@
  */
 package io.totemic.simulation.user;
 
-import io.totemic.async.Witness;
+import io.totemic.async.Onlooker;
 import io.totemic.map.NotDoneException;
 import io.totemic.queue.Failures;
 import java.lang.reflect.Field;
@@ -50,7 +50,7 @@ final class Exceptions {
     private record Thrown(Strand strand, Context context, String what, Throwable cause) {}
 
     /** Totemic looks at each of its writes in order to log a failure, so only the write knows who else has. */
-    private final class Write implements Witness.Write {
+    private final class Write implements Onlooker.Write {
         private final Strand strand;
         private final Context context;
         private final String caller;
@@ -104,7 +104,7 @@ final class Exceptions {
         this.findings = findings;
     }
 
-    Witness.Write onWrite(final Strand strand, final String state, final Consumer<Throwable> onFailed) {
+    Onlooker.Write onWrite(final Strand strand, final String state, final Consumer<Throwable> onFailed) {
         return new Write(strand, state, onFailed);
     }
 

@@ -4,8 +4,8 @@
  */
 package io.totemic.simulation.user;
 
-import io.totemic.async.Witness.Entered;
-import io.totemic.async.Witness.Side;
+import io.totemic.async.Onlooker.Entered;
+import io.totemic.async.Onlooker.Side;
 import io.totemic.lock.LockEngine;
 import java.time.Duration;
 import java.util.ArrayList;

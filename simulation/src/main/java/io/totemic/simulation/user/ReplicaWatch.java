@@ -4,7 +4,6 @@
  */
 package io.totemic.simulation.user;
 
-import java.util.SequencedMap;
 import io.totemic.annotation.InternalApi;
 import io.totemic.lock.engine.LockQueues;
 import io.totemic.protocol.NodeId;
@@ -19,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -75,9 +75,9 @@ public final class ReplicaWatch {
     private long comparisons;
 
     /** For one run. */
-    public ReplicaWatch(final UserCode code, final RunWitness witness) {
+    public ReplicaWatch(final UserCode code, final RunOnlooker onlooker) {
         this.code = code;
-        jobs = witness.jobs;
+        jobs = onlooker.jobs;
     }
 
     /** Watches the replicas of a node that has started. */
@@ -92,7 +92,7 @@ public final class ReplicaWatch {
                 }
             }
             if (entry.isCertain() && state.mayHaveLocks && !Boolean.TRUE.equals(wasCertain)) {
-state.reached.put(entry.version(), true);
+                state.reached.put(entry.version(), true);
                 changed.put(group, registry);
             }
             if (entry.isCertain() && state.isOfUser) {

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  * kit has one; these methods do nothing.
  */
 @InternalApi
-public class Witness {
+public class Onlooker {
 
     /** One write that returns a future. */
     public interface Write {
@@ -33,22 +33,22 @@ public class Witness {
     public record Entered(Side side, BooleanSupplier isHeld) {}
 
     /** Hears nothing. */
-    public static final Witness NONE = new Witness();
+    public static final Onlooker NONE = new Onlooker();
 
     private static final Write UNSEEN = new Write() {};
 
-    private static volatile Supplier<Witness> finder;
+    private static volatile Supplier<Onlooker> finder;
 
-    protected Witness() {}
+    protected Onlooker() {}
 
-    /** The witness of the calling thread. */
-    public static Witness current() {
-        final Supplier<Witness> known = finder;
+    /** The onlooker of the calling thread. */
+    public static Onlooker current() {
+        final Supplier<Onlooker> known = finder;
         return known == null ? NONE : known.get();
     }
 
     /** Sets what answers {@link #current} in this JVM. */
-    public static void findBy(final Supplier<Witness> newFinder) {
+    public static void findBy(final Supplier<Onlooker> newFinder) {
         finder = newFinder;
     }
 

@@ -5,7 +5,7 @@
 package io.totemic.simulation.user;
 
 import io.totemic.annotation.InternalApi;
-import io.totemic.async.Witness;
+import io.totemic.async.Onlooker;
 import io.totemic.queue.Failures;
 import io.totemic.replicated.Place;
 import io.totemic.simulation.seams.Seams;
@@ -19,13 +19,13 @@ import java.util.function.Supplier;
 
 /** Hears what happens between Totemic and the user's code in one run, and makes findings and lines of it. */
 @InternalApi
-public final class RunWitness extends Witness {
+public final class RunOnlooker extends Onlooker {
 
     /** Runs may be parallel, each on its own threads. */
-    private static final Map<Seams, Witness> OF_RUNS = new ConcurrentHashMap<>();
+    private static final Map<Seams, Onlooker> OF_RUNS = new ConcurrentHashMap<>();
 
     static {
-        Witness.findBy(() -> {
+        Onlooker.findBy(() -> {
             final Seams seams = Seams.current();
             return seams == null ? NONE : OF_RUNS.getOrDefault(seams, NONE);
         });
@@ -39,7 +39,7 @@ public final class RunWitness extends Witness {
     private final IdentityHashMap<Object, Integer> subscribers = new IdentityHashMap<>();
 
     /** Listens until {@link #close}. */
-    public RunWitness(final UserCode code) {
+    public RunOnlooker(final UserCode code) {
         this.code = code;
         jobs = new DeadJobs(code.findings(), code.log());
         cycles = new LockCycles(code.findings(), code.log()::nowNs);
