@@ -5,7 +5,6 @@
 package io.totemic.async;
 
 import io.totemic.annotation.InternalApi;
-import io.totemic.replicated.Place;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -79,7 +78,7 @@ public class Onlooker {
     public void onEventHandled(final String topic, final Object subscriber, final Object event) {}
 
     /** A term of a leader, singleton or role begins. */
-    public void onTerm(final String title, final Place token, final CompletionStage<Void> over) {}
+    public void onTerm(final String title, final Object token, final CompletionStage<Void> over) {}
 
     /** The calling thread begins to wait for a lock, without a deadline. */
     public void onLockWait(final Side wanted, final boolean isInterruptible, final List<Entered> entered) {}

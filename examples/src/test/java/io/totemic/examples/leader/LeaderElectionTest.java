@@ -70,6 +70,7 @@ final class LeaderElectionTest {
 
     @SimulatedTest(nodes = 1, seeds = 1, systemPerNode = true)
     void shouldLeadAlthoughItsListenerFails(final SimulatedCluster cluster) {
+        cluster.tolerate(UnsupportedOperationException.class);
         final Services<LeaderElection> elections = elections(cluster, List.of());
 
         assertThat(elections.on(1).isLeader()).isTrue();

@@ -131,7 +131,7 @@ public final class RunOnlooker extends Onlooker {
     }
 
     @Override
-    public void onTerm(final String title, final Place token, final CompletionStage<Void> over) {
+    public void onTerm(final String title, final Object token, final CompletionStage<Void> over) {
         final Owner owner = context().owner();
         log(() -> title + ": begins its term, token " + token);
         final var _ = over.thenRun(() -> code.log()
