@@ -73,6 +73,16 @@ final class SimulatedScheduling implements Loop {
             ran(step);
         }
 
+        /** Runs all these steps. */
+        default void run(final Steps steps) {
+            while (steps.begin()) {
+                steps.end();
+            }
+        }
+
+        /** Called at the end of each step. */
+        default void afterStep() {}
+
         /** Whether no further step may begin for now. */
         default boolean isHalted() {
             return false;
@@ -238,7 +248,8 @@ final class SimulatedScheduling implements Loop {
             // Recorded in the run as well, since this exception may end in a thread that nobody watches.
             foreignThread.compareAndSet(null, Thread.currentThread().getName());
             throw new IllegalStateException(
-                    "thread " + Thread.currentThread().getName() + " submitted a task to the simulation");
+                    "thread " + Thread.currentThread().getName() + " submitted a task to the simulation, but is not"
+                            + " one of its threads. Start it in the test method, or with startThread");
         }
     }
 
@@ -256,40 +267,68 @@ final class SimulatedScheduling implements Loop {
 
     /** Runs everything up to {@code untilNs}, which is then the current time, unless the watch halts the run. */
     void runUntil(final long untilNs) {
+        taskWatch.run(new Steps() {
+            private int waiting;
+
+            @Override
+            public boolean begin() {
+                final Runnable action = next(untilNs);
+                if (action != null) {
+                    waiting = beginStep(action);
+                }
+                return action != null;
+            }
+
+            @Override
+            public void end() {
+                endStep(waiting);
+            }
+        });
+    }
+
+    /** Takes the next task or event; null if there is none up to this time. */
+    private Runnable next(final long untilNs) {
         while (!taskWatch.isHalted()) {
             digest = (digest ^ nowNs ^ (long) tasks.size() << 48) * MIX;
             final Event due = events.peek();
             final boolean isEventDue = due != null && due.atNs <= nowNs;
             if (!tasks.isEmpty() && (!isEventDue || random.nextInt(4) != 0)) {
-                runTask();
-            } else if (due != null && due.atNs <= untilNs) {
-                events.poll();
-                nowNs = Math.max(nowNs, due.atNs);
-                if (!due.isCancelled()) {
-                    step(due.action);
-                }
-            } else {
+                // Keeps the order of the other tasks, so that draining is fair.
+                return tasks.remove(random.nextInt(tasks.size()));
+            } else if (due == null || due.atNs > untilNs) {
                 nowNs = Math.max(nowNs, untilNs);
-                return;
+                return null;
+            }
+            events.poll();
+            nowNs = Math.max(nowNs, due.atNs);
+            if (!due.isCancelled()) {
+                return due.action;
             }
         }
+        return null;
     }
 
     /** Runs the tasks in order of arrival. */
     @Override
     public void drainTasks() {
         while (!tasks.isEmpty()) {
-            step(tasks.remove(0));
+            endStep(beginStep(tasks.removeFirst()));
         }
     }
 
-    private void step(final Runnable action) {
+    /** Returns how many tasks were waiting before the step. */
+    private int beginStep(final Runnable action) {
         countStep();
         final int waiting = tasks.size();
         running = action;
         messages += action instanceof Mailbox ? 1 : 0;
         // One thread stands for all threads of all nodes.
         ThreadStays.apart(() -> taskWatch.run(action));
+        return waiting;
+    }
+
+    private void endStep(final int waiting) {
+        taskWatch.afterStep();
         running = null;
         if (tasks.size() > waiting + 1) {
             tasks.subList(waiting, tasks.size()).sort(TaskOrder.INSTANCE);
@@ -302,10 +341,5 @@ final class SimulatedScheduling implements Loop {
             throw new Hang(steps + " steps in " + nowNs / 1_000_000L + " simulated ms, " + events.size()
                     + " events and " + tasks.size() + " tasks are waiting");
         }
-    }
-
-    private void runTask() {
-        // Keeps the order of the other tasks, so that draining is fair.
-        step(tasks.remove(random.nextInt(tasks.size())));
     }
 }

@@ -4,6 +4,7 @@
  */
 package io.totemic.simulation;
 
+import io.totemic.simulation.user.Loop;
 import io.totemic.simulation.user.Owner;
 import io.totemic.simulation.user.ReplicaWatch;
 import io.totemic.simulation.user.UserCode;
@@ -28,10 +29,20 @@ record UserTasks(UserCode code, ReplicaWatch replicas, NodeTasks nodes, BooleanS
     @Override
     public void run(final Runnable step) {
         if (step instanceof Mailbox mailbox) {
-            code.step(mailbox, () -> ran(mailbox));
+            code.beginStep(mailbox, () -> ran(mailbox));
         } else {
-            code.step(step);
+            code.beginStep(step);
         }
+    }
+
+    @Override
+    public void run(final Loop.Steps steps) {
+        code.run(steps);
+    }
+
+    @Override
+    public void afterStep() {
+        code.afterStep();
         replicas.afterStep();
     }
 

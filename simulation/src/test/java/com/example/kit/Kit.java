@@ -7,6 +7,7 @@ package com.example.kit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.totemic.simulation.kit.BlockingCode;
 import io.totemic.simulation.kit.Seeds;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.kit.SimulationFailure;
@@ -32,6 +33,11 @@ final class Kit {
         final Throwable thrown = catchThrowable(() -> passes(test));
         assertThat(thrown).isInstanceOf(SimulationFailure.class);
         return thrown.getMessage();
+    }
+
+    /** Runs code on a thread of node 1, and waits for its end. */
+    static void run(final SimulatedCluster cluster, final BlockingCode code) {
+        cluster.await(cluster.startThread(1, "main", code), Duration.ofMinutes(10));
     }
 
     /** Runs code in an actor on node 1. */

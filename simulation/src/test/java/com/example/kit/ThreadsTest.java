@@ -6,6 +6,7 @@ package com.example.kit;
 
 import static com.example.kit.Kit.failureOf;
 import static com.example.kit.Kit.passes;
+import static com.example.kit.Kit.run;
 import static io.totemic.simulation.kit.SimulatedCluster.nodes;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
@@ -26,6 +27,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -59,10 +61,6 @@ final class ThreadsTest {
 
     private static final ExecutorService STATIC_POOL = Executors.newCachedThreadPool();
     private static final Random STATIC_RANDOM = new Random();
-
-    private static void run(final SimulatedCluster cluster, final BlockingCode code) {
-        cluster.await(cluster.startThread(1, "main", code), ofMinutes(10));
-    }
 
     @SimulatedTest(nodes = 1, seeds = 1)
     void shouldWaitInVirtualTime(final SimulatedCluster cluster) {
@@ -190,6 +188,7 @@ final class ThreadsTest {
                                             new Random().nextInt(),
                                             ThreadLocalRandom.current().nextInt(),
                                             new SplittableRandom().nextLong(),
+ new SecureRandom().nextLong(),
                                             new Random(42).nextInt())
                                     .toString()));
             cluster.runFor(ofMillis(1));
@@ -263,30 +262,6 @@ final class ThreadsTest {
     @Test
     @Tag("full")
     @Tag("virtual")
-    @SuppressWarnings("WaitNotInLoop")
-    void shouldFailObjectWaitInTheTestMethodAndBetweenSleeps() {
-        final Object monitor = new Object();
-        assertThat(failureOfThread(totemic -> {
-                    while (true) {
-                        synchronized (monitor) {
-                            monitor.wait(500);
-                        }
-                        Thread.sleep(1);
-                    }
-                }))
-                .contains("thread main on node 1 waits in Object.wait", "ThreadsTest.java");
-        assertThat(failureOf(cluster -> {
-                    run(cluster, totemic -> {});
-                    synchronized (monitor) {
-                        assertThat(catchThrowable(() -> monitor.wait())).isNotNull();
-                    }
-                }))
-                .contains("the test waits in Object.wait");
-    }
-
-    @Test
-    @Tag("full")
-    @Tag("virtual")
     void shouldNameTheCallInWhichTheTestMethodIsStuck() {
         assertThat(failureOf(cluster -> {
                     run(cluster, totemic -> totemic.lock("stock").lock());
@@ -296,41 +271,17 @@ final class ThreadsTest {
     }
 
     @Test
-    void shouldFailThreadsThatContendForAMonitor() {
-        assertThat(failureOf(cluster -> {
-                    final Object monitor = new Object();
-                    cluster.startThread(1, "holder", totemic -> {
-                        synchronized (monitor) {
-                            Thread.sleep(5_000);
-                        }
-                    });
-                    cluster.runFor(ofSeconds(1));
-                    synchronized (monitor) {
-                        cluster.runFor(ofSeconds(1));
-                    }
-                }))
-                .contains(
-                        "the test waits to enter a synchronized block",
-                        "in which thread holder on node 1 waits",
-                        "ReentrantLock");
-    }
-
-    @Test
-    void shouldRefuseTheCommonPoolEvenIfItsThreadsAreRunning() {
-        assertThat(IntStream.range(0, 100).parallel().sum()).isPositive();
-
-        assertThat(failureOfThread(totemic -> IntStream.range(0, 100).parallel().forEach(number -> {})))
-                .contains("uses a parallel stream", "ThreadsTest.java");
-        assertThat(failureOfThread(
-                        totemic -> ForkJoinPool.commonPool().submit(() -> 1).get()))
-                .contains("or a ForkJoinPool");
-    }
-
-    @Test
     void shouldRefuseWhatItCannotModel() {
         assertThat(failureOfThread(totemic -> STATIC_POOL.execute(() -> {})))
                 .contains("uses a thread pool that is static", "ThreadsTest.java");
-        assertThat(failureOfThread(totemic -> new Timer().cancel())).contains("starts a java.util.TimerThread");
+        assertThat(failureOf(cluster -> STATIC_POOL.execute(() -> {}))).contains("older than the run", "startThread");
+        assertThat(failureOf(cluster -> {
+                    final ExecutorService ofTest = Executors.newCachedThreadPool();
+                    run(cluster, totemic -> ofTest.execute(() -> {}));
+                }))
+                .contains("or that the test has created");
+        assertThat(failureOfThread(totemic -> Executors.newWorkStealingPool().submit(() -> 1)))
+                .contains("a ForkJoinPool of its own", "newFixedThreadPool");
         assertThat(failureOf(cluster -> cluster.openOnEach(node -> new CompletableFuture<String>().join())))
                 .contains("blocks where it must not");
         assertThat(failureOf(cluster -> run(cluster, totemic -> cluster.runFor(ofSeconds(1)))))

@@ -4,6 +4,13 @@
  */
 package io.totemic.simulation.seams;
 
+import java.lang.invoke.SerializedLambda;
+import java.security.SecureRandom;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinTask;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -29,7 +36,9 @@ public abstract class Seams {
     public static final long FOR_EVER = Long.MAX_VALUE;
 
     private static final Map<Random, Boolean> SEEDED = Collections.synchronizedMap(new WeakHashMap<>());
+    private static final Set<String> WITH_MONITOR_SEAMS = ConcurrentHashMap.newKeySet();
     private static volatile Seams[] open = {};
+    private static volatile boolean hasContenders;
 
     private volatile Thread running;
 
@@ -90,6 +99,14 @@ public abstract class Seams {
         return seams == null ? null : seams.timeOfDay();
     }
 
+    /** The class that a serialised method reference had named before it was redirected. */
+    public static String implClassOf(final SerializedLambda lambda) {
+        if (!lambda.getImplClass().equals(Seams.class.getName().replace('.', '/'))) {
+            return lambda.getImplClass();
+        }
+        return lambda.getImplMethodName().equals("sleep") ? "java/lang/Thread" : "java/lang/System";
+    }
+
     // Chance.
 
     /** 64 random bits; null if real ones are to be used. */
@@ -128,6 +145,19 @@ public abstract class Seams {
         return drawn == null ? null : Integer.valueOf((int) (drawn >>> (Long.SIZE - bits)));
     }
 
+    /** Whether the caller of a {@code SecureRandom} gets numbers from the seed. */
+    protected abstract boolean drawsSecurely();
+
+    /** Programs derive keys from a SHA1PRNG with a seed, so that keeps its own numbers. */
+    public static boolean nextBytes(final SecureRandom random, final byte[] bytes) {
+        final Seams seams = current();
+        if (seams == null || random.getAlgorithm().equals("SHA1PRNG") || !seams.drawsSecurely()) {
+            return false;
+        }
+        new SplittableRandom(seams.drawInRun()).nextBytes(bytes);
+        return true;
+    }
+
     public static UUID randomUuid() {
         final Long high = nextLong();
         final Long low = high == null ? null : nextLong();
@@ -154,11 +184,13 @@ public abstract class Seams {
     /** Waits for the end of a thread; false if that thread is not simulated. */
     protected abstract boolean onJoin(Thread thread, long timeoutNs) throws InterruptedException;
 
-    /** How long {@code Object.wait} may still take in real time, in ms; 0 if there is no limit. */
-    protected abstract long realWaitLeftMs();
+    protected abstract void onWait(Object monitor, long timeoutNs) throws InterruptedException;
 
-    /** {@code Object.wait} has taken so long, under such a limit. */
-    protected abstract void onRealWait(long durationNs);
+    /** Called on any thread. Returns whether a simulated thread was waiting. */
+    protected abstract boolean onNotify(Object monitor, boolean isForAll);
+
+    /** Called on any thread that has just entered this monitor. */
+    protected abstract void onEntered(Object monitor);
 
     /** Called on any thread. */
     protected abstract void onUnpark(Thread thread);
@@ -233,14 +265,59 @@ public abstract class Seams {
     @SuppressWarnings("WaitNotInLoop") // the loop is the caller's
     public static void waitOn(final Object monitor, final long ms, final int ns) throws InterruptedException {
         final Seams seams = current();
-        final long leftMs = seams == null ? 0 : seams.realWaitLeftMs();
-        if (leftMs == 0) {
+        if (seams == null || ms < 0 || ns < 0 || !Thread.holdsLock(monitor)) {
             monitor.wait(ms, ns);
-            return;
+        } else {
+            final long timeoutNs = Math.min(TimeUnit.MILLISECONDS.toNanos(ms), FOR_EVER - ns) + ns;
+            seams.onWait(monitor, timeoutNs == 0 ? FOR_EVER : timeoutNs);
         }
+    }
+
+    /** For a simulated thread that cannot hand control back. Returns how long it has waited. */
+    @SuppressWarnings("WaitNotInLoop") // the loop is the caller's
+    public static long waitInRealTime(final Object monitor, final long timeoutNs) throws InterruptedException {
         final long beganNs = System.nanoTime();
-        monitor.wait(ms == 0 && ns == 0 ? leftMs : Math.min(ms, leftMs), ns);
-        seams.onRealWait(System.nanoTime() - beganNs);
+        monitor.wait(timeoutNs / 1_000_000, (int) (timeoutNs % 1_000_000));
+        return System.nanoTime() - beganNs;
+    }
+
+    public static void notifyOne(final Object monitor) {
+        monitor.notify();
+        for (final Seams each : open) {
+            if (each.onNotify(monitor, false)) {
+                // The JVM may have chosen a simulated thread, which goes back to its wait, over a real one.
+                monitor.notifyAll();
+            }
+        }
+    }
+
+    public static void notifyAll(final Object monitor) {
+        monitor.notifyAll();
+        for (final Seams each : open) {
+            each.onNotify(monitor, true);
+        }
+    }
+
+    public static void entered(final Object monitor) {
+        if (hasContenders) {
+            for (final Seams each : open) {
+                each.onEntered(monitor);
+            }
+        }
+    }
+
+    /** From now on, simulations hear of each thread that enters a monitor. Most JVMs never need that. */
+    public static void expectContenders() {
+        hasContenders = true;
+    }
+
+    /** The agent has made this class call {@link #entered}. */
+    public static void addMonitorSeams(final String className) {
+        WITH_MONITOR_SEAMS.add(className);
+    }
+
+    public static boolean hasMonitorSeams(final String className) {
+        return WITH_MONITOR_SEAMS.contains(className);
     }
 
     public static boolean join(final Thread thread, final long ms) throws InterruptedException {
@@ -262,6 +339,9 @@ public abstract class Seams {
 
     protected abstract void onPoolUsed(Object pool);
 
+    /** Whether the calling thread is initialising a class, whose threads outlive the run. */
+    protected abstract boolean isInitialising();
+
     protected abstract void onActorCreated(Object actor);
 
     /** Runs a task of the calling process after this time. Returns what cancels the task. */
@@ -275,6 +355,33 @@ public abstract class Seams {
         if (seams != null) {
             seams.onStart(thread);
         }
+    }
+
+    /** A simulated thread cannot tell whether it is virtual, except by asking. */
+    public static Thread newVirtualThread(final String name, final Runnable task) {
+        final Seams seams = current();
+        if (seams == null || seams.isInitialising()) {
+            return null;
+        }
+        return Thread.ofPlatform().name(name == null ? "virtual" : name).daemon().unstarted(task);
+    }
+
+    public static boolean fork(final ForkJoinTask<?> task) {
+        final Seams seams = current();
+        if (seams == null || seams.isInitialising()) {
+            return false;
+        }
+        seams.later(0, task::quietlyInvoke);
+        return true;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // the same object is meant
+    public static ForkJoinTask<?> submit(final ForkJoinPool pool, final ForkJoinTask<?> task) {
+        if (pool == ForkJoinPool.commonPool()) {
+            return fork(task) ? task : null;
+        }
+        poolUsed(pool);
+        return null;
     }
 
     public static void runs() {
@@ -361,6 +468,51 @@ public abstract class Seams {
                 seams.later(unit.toNanos(delay), () -> executor.execute(task));
             }
         };
+    }
+
+    // What lies outside of the JVM.
+
+    protected abstract void onRequest();
+
+    protected abstract void onOpened(AutoCloseable handle);
+
+    protected abstract void onDatabaseCall();
+
+    protected abstract void onDatabaseAnswer(boolean hasFailed);
+
+    public static void sendsRequest() {
+        final Seams seams = current();
+        if (seams != null) {
+            seams.onRequest();
+        }
+    }
+
+    public static void opened(final Object handle) {
+        final Seams seams = current();
+        if (seams != null && handle instanceof AutoCloseable closeable && !seams.isInitialising()) {
+            seams.onOpened(closeable);
+        }
+    }
+
+    public static void callsDatabase() {
+        final Seams seams = current();
+        if (seams != null) {
+            seams.onDatabaseCall();
+        }
+    }
+
+    public static void databaseAnswers() {
+        final Seams seams = current();
+        if (seams != null) {
+            seams.onDatabaseAnswer(false);
+        }
+    }
+
+    public static void databaseThrows() {
+        final Seams seams = current();
+        if (seams != null) {
+            seams.onDatabaseAnswer(true);
+        }
     }
 
     // Exceptions.

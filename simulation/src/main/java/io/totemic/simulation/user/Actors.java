@@ -29,7 +29,7 @@ final class Actors {
 
     void onCreated(final Object actor, final Context creator) {
         // All nodes of a system share its extensions, whichever node needs one first.
-        starting.put(actor, Frames.isIn("registerExtension") ? new Context(null, creator.isUser()) : creator);
+        starting.put(actor, Frames.isCalledByExtension() ? new Context(null, creator.isUser()) : creator);
     }
 
     /** An actor has work; {@code home} is the process of its system, or null if nodes share that. */

@@ -6,6 +6,7 @@ package io.totemic.simulation.user;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -16,6 +17,21 @@ final class Frames {
     private static final int SHOWN = 14;
     private static final List<String> OF_LANGUAGE = List.of("java.", "jdk.", "sun.", "scala.", "kotlin.");
     private static final List<String> OF_KIT = List.of("io.totemic.simulation.user.", "io.totemic.simulation.seams.");
+
+    private static final List<String> CREATING_ACTORS = List.of("org.apache.pekko.actor.", "org.apache.pekko.stream.");
+
+    /** These start threads and draw numbers only on behalf of their callers. */
+    private static final Set<String> PASSING_ON = Set.of(
+            "java.lang",
+            "java.math",
+            "java.security",
+            "java.util",
+            "java.util.concurrent",
+            "java.util.random",
+            "java.util.stream",
+            "jdk.internal.util.random");
+
+    private static final StackWalker WITH_CLASSES = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
     private Frames() {}
 
@@ -77,6 +93,37 @@ final class Frames {
                         .anyMatch(frame -> frame.getMethodName().equals(method)));
     }
 
+    /** The class that has called the JDK, which has called a seam. */
+    static Class<?> firstCallerOutsideJdk() {
+        return WITH_CLASSES.walk(frames -> frames.<Class<?>>map(StackWalker.StackFrame::getDeclaringClass)
+                .filter(type -> !isKit(type.getName()) && !isLanguage(type.getName()))
+                .findFirst()
+                .orElse(Object.class));
+    }
+
+    /** Whether a service of the JDK, such as its HTTP client or its temporary files, makes the current call. */
+    static boolean isCalledByJdk() {
+        return WITH_CLASSES.walk(frames -> frames.<Class<?>>map(StackWalker.StackFrame::getDeclaringClass)
+                .filter(type -> !isKit(type.getName()) && !PASSING_ON.contains(type.getPackageName()))
+                .findFirst()
+                .filter(type -> isLanguage(type.getName()) || type.getName().startsWith("com.sun.net."))
+                .filter(type -> type.getModule().isNamed())
+                .isPresent());
+    }
+
+    /** Whether an extension of Pekko is creating an actor, itself or through Pekko's own classes. */
+    static boolean isCalledByExtension() {
+        return isIn("registerExtension")
+                || WITH_CLASSES.walk(frames -> frames.<Class<?>>map(StackWalker.StackFrame::getDeclaringClass)
+                        .filter(type -> !isKit(type.getName()) && !isLanguage(type.getName()))
+                        .filter(type -> !isInOneOf(CREATING_ACTORS, type.getName()))
+                        .findFirst()
+                        .filter(type -> !isTotemic(type.getName()))
+                        .filter(type -> org.apache.pekko.actor.Extension.class.isAssignableFrom(type)
+                                || org.apache.pekko.actor.typed.Extension.class.isAssignableFrom(type))
+                        .isPresent());
+    }
+
     /** What a class creates while it is initialised belongs to the JVM, and outlives the run. */
     static boolean isInitialising() {
         return isIn("<clinit>");
@@ -99,7 +146,7 @@ final class Frames {
         final List<StackWalker.StackFrame> frames = StackWalker.getInstance()
                 .walk(all -> all.dropWhile(frame -> isKit(frame.getClassName())).toList());
         int user = 1;
-        while (!isUser(frames.get(user).getClassName())) {
+        while (user < frames.size() - 1 && !isUser(frames.get(user).getClassName())) {
             user++;
         }
         return frames.get(user - 1).getMethodName() + ", called at "

@@ -10,6 +10,14 @@ import io.totemic.annotation.InternalApi;
 @InternalApi
 public interface Loop {
 
+    /** The steps up to a certain time. One thread may begin a step, and another one end it. */
+    interface Steps {
+        /** Begins the next step; false if there is none. */
+        boolean begin();
+
+        void end();
+    }
+
     long nowNs();
 
     /** The number of tasks and events that have begun so far. */

@@ -4,13 +4,16 @@
  */
 package io.totemic.simulation.user;
 
+import java.util.ArrayList;
+import java.util.List;
+
 /** A thread that takes turns with the others of its run. Only {@link Baton} and {@link Strands} change it. */
 final class Strand {
 
     enum Kind {
         /** The thread of the test, which runs the event loop. */
         DRIVER,
-        /** Runs one task of its process after another. */
+        /** Runs one task after another, of any process. */
         WORKER,
         /** Started by the test. */
         STARTED,
@@ -36,6 +39,29 @@ final class Strand {
     /** Above 0 while the event loop or a part of the simulator is on the stack, so that the strand cannot wait. */
     int pins;
 
+    /** A worker has the event loop, and is between two steps of the user's code. */
+    boolean hasLoop;
+
+    /** The calls of a database that it is in, and its context before the first. */
+    int outsideCalls;
+
+    Context inside;
+
+    /** The monitor that it has let go of until its next turn. */
+    volatile Object monitor;
+
+    /** The identity hash of the monitor that it waits to get, or to get back; 0 if there is none. */
+    volatile int awaitedMonitor;
+
+    /** It has lost its turn at the entry to a monitor, and has not noticed that yet. */
+    volatile boolean isBlocked;
+
+    /** The strands that need a monitor which this one holds. */
+    final List<Strand> contenders = new ArrayList<>();
+
+    /** How often it has run. A turn in which it has stayed before a monitor does not count. */
+    long turns;
+
     /** Calls of Totemic since the last wait. */
     int calls;
 
@@ -43,10 +69,10 @@ final class Strand {
     volatile Strands.Wait wait;
 
     volatile boolean hasPermit;
-    boolean isInterrupted;
+    volatile boolean isInterrupted;
     boolean hasBeenSignalled;
     boolean isResuming;
-    boolean isOver;
+    volatile boolean isOver;
 
     /** It has kept its turn too long, and is no longer part of the simulation. */
     volatile boolean isLost;
@@ -55,6 +81,11 @@ final class Strand {
         this.kind = kind;
         this.name = name;
         this.context = context;
+    }
+
+    /** Whether it can hand control back. */
+    boolean canWait() {
+        return kind != Kind.DRIVER && !hasLoop && pins == 0;
     }
 
     @Override

@@ -4,6 +4,7 @@
  */
 package io.totemic.simulation.user;
 
+import io.totemic.async.ThreadStays;
 import io.totemic.simulation.seams.Seams;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -15,10 +16,21 @@ import java.util.concurrent.locks.Condition;
 import java.util.function.Consumer;
 
 /** The threads of one run. One that waits hands control back, and goes on as a task that the seed picks. */
-final class Strands {
+final class Strands implements Baton.Run {
 
-    /** One wait in virtual time. A sleep is not ended by an unpark. */
-    record Wait(Object blocker, boolean hasDeadline, boolean isSleep, long number) {}
+    /** One wait in virtual time. A sleep is not ended by an unpark. A monitor's owner stands for the monitor. */
+    record Wait(Object blocker, boolean hasDeadline, boolean isSleep, long number) {
+
+        /** Whether this is how a thread waits for its next piece of work. */
+        boolean isForSignal() {
+            return blocker instanceof Condition || blocker instanceof Notice;
+        }
+    }
+
+    /** The blocker of {@code Object.wait}. */
+    private enum Notice {
+        INSTANCE
+    }
 
     /** A thread that catches the end of its run this often is left waiting instead. */
     private static final int ENDS_MAX = 100;
@@ -28,12 +40,13 @@ final class Strands {
     private final Loop loop;
     private final Pauses pauses;
     private final Findings findings;
+    private final Consumer<Strand> onTurn;
     private final Consumer<Strand> onResume;
     private final Strand driver = new Strand(Strand.Kind.DRIVER, "the test", Context.TEST);
     private final Baton baton;
     private final List<Strand> all = new ArrayList<>();
-    private final Map<Thread, Strand> byThread = new ConcurrentHashMap<>();
-    private final Map<Context, ArrayDeque<Strand>> idle = new HashMap<>();
+    private final Map<Long, Strand> byThreadId = new ConcurrentHashMap<>();
+    private final ArrayDeque<Strand> idle = new ArrayDeque<>();
     private final Map<Strand, List<Strand>> joiners = new HashMap<>();
     private volatile boolean isEnding;
     private int ends;
@@ -49,10 +62,11 @@ final class Strands {
         this.loop = loop;
         this.pauses = pauses;
         this.findings = findings;
+        this.onTurn = onTurn;
         this.onResume = onResume;
         driver.thread = Thread.currentThread();
-        byThread.put(driver.thread, driver);
-        baton = new Baton(driver, onTurn, findings);
+        byThreadId.put(driver.thread.threadId(), driver);
+        baton = new Baton(driver, this, byThreadId::get, loop::steps, findings);
     }
 
     Strand current() {
@@ -61,12 +75,64 @@ final class Strands {
 
     /** Null for a thread that is not part of this run. Safe from any thread. */
     Strand of(final Thread thread) {
-        return thread == null ? null : byThread.get(thread);
+        return thread == null ? null : byThreadId.get(thread.threadId());
     }
 
     /** Whether the current strand can hand control back. */
     boolean canWait() {
-        return current() != driver && current().pins == 0;
+        return current().canWait();
+    }
+
+    /** Whether the current strand has the event loop, and is in none of its steps. */
+    boolean isBetweenSteps() {
+        final Strand self = current();
+        return (self == driver || self.hasLoop) && self.pins == 0;
+    }
+
+    @Override
+    public void onTurn(final Strand strand) {
+        onTurn.accept(strand);
+    }
+
+    @Override
+    public void onBlocked(final Strand strand, final Strand owner) {
+        Seams.expectContenders();
+        strand.wait = new Wait(owner, false, true, ++waits);
+        owner.contenders.add(strand);
+    }
+
+    /** Any thread has entered a monitor. If it has lost its turn meanwhile, it lets go again until the next. */
+    void onEntered(final Object monitor) {
+        final Strand self = of(Thread.currentThread());
+        if (self != null && self.isBlocked) {
+            self.isBlocked = false;
+            baton.letGoOf(self, monitor);
+            baton.await(self);
+            throwIfEnding(self);
+        }
+    }
+
+    /** A strand lets go of monitors only in its turn, so its contenders try again after each. */
+    private void lend(final Strand strand) {
+        final long turns = strand.turns;
+        baton.lend(strand);
+        if (strand.turns != turns) {
+            retryContendersOf(strand);
+        }
+        if (strand.wait != null) {
+            LocalLocks.checkCycle(strand, this, findings);
+        }
+    }
+
+    void retryContendersOfTest() {
+        retryContendersOf(driver);
+    }
+
+    private void retryContendersOf(final Strand strand) {
+        if (!strand.contenders.isEmpty()) {
+            strand.contenders.forEach(this::wake);
+            strand.contenders.clear();
+        }
     }
 
     /** The strands that wait in a process that has not ended. */
@@ -76,16 +142,24 @@ final class Strands {
                 .toList();
     }
 
-    /** Runs a task on a thread of its process. Returns when the task has ended or waits. */
+    /** Runs a task of a process on a worker. Returns when the task has ended or waits. */
     void run(final Context context, final String name, final Runnable task) {
-        Strand worker =
-                idle.computeIfAbsent(context, none -> new ArrayDeque<>()).poll();
-        if (worker == null) {
-            worker = create(Strand.Kind.WORKER, context, "worker");
+        final Strand worker = idle.isEmpty() ? create(Strand.Kind.WORKER, context, "worker") : idle.pop();
+        worker.work = () -> perform(worker, context, name, task);
+        lend(worker);
+    }
+
+    /** Runs a task on the calling worker. */
+    void perform(final Strand self, final Context context, final String name, final Runnable task) {
+        self.context = context;
+        self.name = name;
+        try {
+            ThreadStays.apart(task);
+        } catch (final Throwable thrown) {
+            onThrown(self, thrown);
         }
-        worker.name = name;
-        worker.work = task;
-        baton.lend(worker);
+        final var _ = Thread.interrupted();
+        self.calls = 0;
     }
 
     /** Starts a thread, whose first turn is a task like any other. */
@@ -109,7 +183,8 @@ final class Strands {
 
     private Strand create(final Strand.Kind kind, final Context context, final String name) {
         final Strand strand = new Strand(kind, "thread " + name, context);
-        final Thread thread = new Thread(() -> serve(strand), context.name().replace(' ', '-') + "-" + name);
+        final String process = kind == Strand.Kind.WORKER ? "simulated" : context.name().replace(' ', '-');
+        final Thread thread = new Thread(() -> serve(strand), process + "-" + name);
         thread.setDaemon(true);
         register(strand, thread).thread.start();
         return strand;
@@ -124,7 +199,7 @@ final class Strands {
         }
         strand.thread = thread;
         all.add(strand);
-        byThread.put(thread, strand);
+        byThreadId.put(thread.threadId(), strand);
         return strand;
     }
 
@@ -139,9 +214,7 @@ final class Strands {
             if (self.kind != Strand.Kind.WORKER || isEnding || self.isLost) {
                 return;
             }
-            final var _ = Thread.interrupted();
-            self.calls = 0;
-            idle.get(self.context).push(self);
+            idle.push(self);
             baton.giveBack(self);
             baton.await(self);
         }
@@ -192,6 +265,13 @@ final class Strands {
         cancel.run();
     }
 
+    /** Like {@link #await}, and lets go of this monitor meanwhile. */
+    void awaitOn(final Object monitor, final long timeoutNs) {
+        throwIfEnding(current());
+        baton.letGoOf(current(), monitor);
+        await(Notice.INSTANCE, timeoutNs, true);
+    }
+
     /** Hands control back if the process of the current strand has just been paused or has ended. */
     void checkpoint() {
         final Strand self = current();
@@ -223,17 +303,22 @@ final class Strands {
     void unpark(final Strand strand) {
         strand.hasPermit = true;
         final Wait wait = strand.wait;
-        if (wait == null || wait.isSleep()) {
-            return;
+        if (wait != null && !wait.isSleep()) {
+            signal(strand);
         }
+    }
+
+    /** Ends the wait of a strand. Called by any thread. */
+    void signal(final Strand strand) {
+        final Wait wait = strand.wait;
         if (Thread.currentThread().equals(current().thread)) {
-            strand.hasBeenSignalled |= wait.blocker() instanceof Condition;
+            strand.hasBeenSignalled |= wait != null && wait.isForSignal();
             wake(strand);
-        } else {
+        } else if (!Pools.isOfJvm(Thread.currentThread())) {
             findings.addForGood(
                     strand + " waits for thread " + Thread.currentThread().getName()
-                            + ", which is not simulated. Replace what runs on that thread with a fake:"
-                            + Frames.show(strand.thread));
+                            + ", which is not simulated. Start that thread in the test method or with startThread,"
+                            + " or replace what runs on it with a fake:" + Frames.show(strand.thread));
         }
     }
 
@@ -255,7 +340,7 @@ final class Strands {
                 strand.wait = null;
                 strand.isResuming = false;
                 onResume.accept(strand);
-                baton.lend(strand);
+                lend(strand);
             }
         }));
     }
@@ -263,14 +348,22 @@ final class Strands {
     /** Ends all threads, one after another. Those of crashed nodes have waited for this, without running any code. */
     void end() {
         isEnding = true;
-        for (final Strand strand : List.copyOf(all)) {
-            ends = 0;
-            if (strand.isLost) {
-                strand.thread.interrupt();
-            } else if (strand.thread.isAlive()) {
-                strand.wait = null;
-                baton.lend(strand);
-            }
+        List<Strand> left = List.copyOf(all);
+        for (int before = Integer.MAX_VALUE; left.size() < before; ) {
+            before = left.size();
+            left.forEach(this::end);
+            // One that needs a monitor can end only after the owner.
+            left = left.stream().filter(strand -> strand.awaitedMonitor != 0 && !strand.isLost).toList();
+        }
+    }
+
+    private void end(final Strand strand) {
+        ends = 0;
+        if (strand.isLost) {
+            strand.thread.interrupt();
+        } else if (strand.thread.isAlive() && !strand.isOver) {
+            strand.wait = null;
+            baton.lend(strand);
         }
     }
 }

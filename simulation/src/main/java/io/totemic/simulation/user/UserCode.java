@@ -7,7 +7,6 @@ package io.totemic.simulation.user;
 import io.totemic.annotation.InternalApi;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.locks.Condition;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -32,16 +31,19 @@ public final class UserCode implements AutoCloseable {
 
     final Strands strands;
     final Waits waits;
+    final Monitors monitors;
+    final Databases databases;
     final Aim aim;
     final Exceptions exceptions;
     final Actors actors = new Actors();
 
     private final Loop loop;
-    private final Handles handles = new Handles(this);
+    private final Handles handles;
     private final RunLog log;
     private final Findings findings;
     private final Conditions conditions;
     private final Pauses pauses;
+    private final Carrier carrier;
     private final VirtualWorld world;
     private StepLog steps;
 
@@ -61,6 +63,10 @@ public final class UserCode implements AutoCloseable {
         pauses = new Pauses(loop);
         strands = new Strands(loop, pauses, findings, this::onTurn, strand -> onStep(strand.context, strand.name));
         waits = new Waits(loop, strands, findings);
+        monitors = new Monitors(strands, findings);
+        databases = new Databases(strands, log);
+        carrier = new Carrier(strands);
+        handles = new Handles(strands, log);
         aim = new Aim(strands, log);
         exceptions = new Exceptions(findings);
         world = new VirtualWorld(this, loop, seed);
@@ -113,6 +119,11 @@ public final class UserCode implements AutoCloseable {
         return self.kind == Strand.Kind.DRIVER && self.pins == 0;
     }
 
+    /** Whether no step of the simulation is running. */
+    public boolean isBetweenSteps() {
+        return strands.isBetweenSteps();
+    }
+
     /** Whether a thread of the simulation is running, and not the thread of the test. */
     public boolean isOnOtherThread() {
         return strands.current().kind != Strand.Kind.DRIVER;
@@ -134,6 +145,8 @@ public final class UserCode implements AutoCloseable {
 
     /** Runs code on behalf of a process, or of nobody, at once and on this thread. The code must not block. */
     public <T> T within(final Owner owner, final boolean isUser, final Supplier<T> code) {
+        // The next life of a node can begin in the step in which its last one has ended.
+        releaseHandles();
         return within(new Context(owner, isUser), code);
     }
 
@@ -179,7 +192,24 @@ public final class UserCode implements AutoCloseable {
             return task;
         }
         final Context context = new Context(home == null ? current.owner() : home, current.isUser() || mayBlock);
-        return pauses.outsideOfPauses(context.owner(), () -> runFor(context, "a task", task));
+        return new Task(context, task);
+    }
+
+    private final class Task implements Runnable {
+        private final Context context;
+        private final Runnable body;
+
+        private Task(final Context context, final Runnable body) {
+            this.context = context;
+            this.body = body;
+        }
+
+        @Override
+        public void run() {
+            if (pauses.admits(context.owner(), this)) {
+                runFor(context, "a task", body);
+            }
+        }
     }
 
     /**
@@ -199,14 +229,34 @@ public final class UserCode implements AutoCloseable {
         return pauses.outsideOfPauses(context.owner(), () -> within(context, action));
     }
 
-    /** Runs an event of the loop, or a task that is no actor. */
+    /** Runs these steps of the loop, on whichever thread needs the fewest changes. */
+    public void run(final Loop.Steps all) {
+        enter();
+        try {
+            strands.retryContendersOfTest();
+            carrier.run(all);
+        } finally {
+            exit();
+        }
+    }
+
+    /** Runs a step that is no part of the loop. */
     public void step(final Runnable action) {
-        within(Context.SIMULATOR, action);
+        beginStep(action);
         afterStep();
     }
 
+    /** Runs an event of the loop, or a task that is no actor. */
+    public void beginStep(final Runnable action) {
+        if (action instanceof Task) {
+            action.run();
+        } else {
+            within(Context.SIMULATOR, action);
+        }
+    }
+
     /** Lets an actor take a turn. {@code afterTurn} runs at its end, which is in a later step if the actor blocks. */
-    public void step(final Mailbox mailbox, final Runnable afterTurn) {
+    public void beginStep(final Mailbox mailbox, final Runnable afterTurn) {
         final Actors.Actor actor = actors.of(mailbox);
         if (pauses.admits(actor.context().owner(), mailbox)) {
             runFor(actor.context(), actor.name(), () -> {
@@ -215,13 +265,12 @@ public final class UserCode implements AutoCloseable {
                 actors.afterTurn(mailbox);
             });
         }
-        afterStep();
     }
 
     private void runFor(final Context context, final String name, final Runnable body) {
         onStep(context, name);
         if (context.isUser()) {
-            strands.run(context, name, body);
+            carrier.step(context, name, body);
         } else {
             within(context, body);
         }
@@ -237,11 +286,13 @@ public final class UserCode implements AutoCloseable {
         }
     }
 
-    private void afterStep() {
+    /** A step has ended, or waits. */
+    public void afterStep() {
         // A step inside another one, as in the start of a node, sees the cluster half changed.
-        if (!isInTestMethod()) {
+        if (!strands.isBetweenSteps()) {
             return;
         }
+        releaseHandles();
         if (!conditions.isEmpty() && (lastOfUser != null || loop.nowNs() - checkedAtNs >= CHECK_NS)) {
             checkConditions();
         }
@@ -291,7 +342,14 @@ public final class UserCode implements AutoCloseable {
 
     /** Code of a process may just have paused or crashed that process. */
     public void checkpoint() {
+        releaseHandles();
         strands.checkpoint();
+    }
+
+    private void releaseHandles() {
+        if (handles.hasOrphans()) {
+            within(Context.SIMULATOR, handles::releaseOrphans);
+        }
     }
 
     /** Pauses may have ended early. */
@@ -331,7 +389,7 @@ public final class UserCode implements AutoCloseable {
             if (wait != null
                     && strand.kind == Strand.Kind.STARTED
                     && !wait.hasDeadline()
-                    && !(wait.blocker() instanceof Condition && strand.hasBeenSignalled)
+                    && !(wait.isForSignal() && strand.hasBeenSignalled)
                     && waitsInUserCode(strand)
                     && !runOn.apply(() -> !wait.equals(strand.wait))) {
                 findings.add(
@@ -368,6 +426,7 @@ public final class UserCode implements AutoCloseable {
             isClosed = true;
             strands.end();
             world.end();
+            handles.releaseAll();
         }
     }
 }

@@ -9,6 +9,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.Charset;
 import java.time.Instant;
 import java.util.SplittableRandom;
+import java.util.concurrent.FutureTask;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -23,6 +24,9 @@ final class VirtualWorld extends Seams {
 
     /** What Totemic logs below a warning would bury the user's lines, and the timeline has the rings anyway. */
     private static final Pattern ROUTINE = Pattern.compile("\\b(TRACE|DEBUG|INFO)\\b.*\\btotemic\\.[A-Z]{2}");
+
+    /** Mockito's {@code timeout} and {@code after} fail many times before they pass. */
+    private static final String VERIFYING_AGAIN = "org.mockito.internal.verification.VerificationOverTimeImpl";
 
     private final UserCode code;
     private final Loop loop;
@@ -104,6 +108,12 @@ final class VirtualWorld extends Seams {
         return random.nextLong();
     }
 
+    /** Names of temporary files must differ between runs, and TLS draws as often as its partner makes it. */
+    @Override
+    protected boolean drawsSecurely() {
+        return !Frames.isInitialising() && !Frames.isCalledByJdk();
+    }
+
     @Override
     protected boolean onPark(final Object blocker, final long timeoutNs) {
         return code.waits.park(blocker, timeoutNs);
@@ -115,13 +125,18 @@ final class VirtualWorld extends Seams {
     }
 
     @Override
-    protected long realWaitLeftMs() {
-        return code.waits.realWaitLeftMs();
+    protected void onWait(final Object monitor, final long timeoutNs) throws InterruptedException {
+        code.monitors.await(monitor, timeoutNs);
     }
 
     @Override
-    protected void onRealWait(final long durationNs) {
-        code.waits.onRealWait(durationNs);
+    protected boolean onNotify(final Object monitor, final boolean isForAll) {
+        return code.monitors.signal(monitor, isForAll);
+    }
+
+    @Override
+    protected void onEntered(final Object monitor) {
+        strands.onEntered(monitor);
     }
 
     @Override
@@ -175,6 +190,35 @@ final class VirtualWorld extends Seams {
     }
 
     @Override
+    protected boolean isInitialising() {
+        return Frames.isInitialising();
+    }
+
+    @Override
+    protected void onRequest() {
+        throw code.findings()
+                .refuse(strands.current() + " sends a request with HttpClient, whose threads are not simulated. Put"
+                        + " the call behind an interface and give the test a fake, or use LocalCluster");
+    }
+
+    @Override
+    protected void onOpened(final AutoCloseable handle) {
+        code.handles().onOpened(handle);
+    }
+
+    @Override
+    protected void onDatabaseCall() {
+        code.databases.onCall();
+    }
+
+    @Override
+    protected void onDatabaseAnswer(final boolean hasFailed) {
+        if (code.databases.onAnswer(hasFailed) && !hasFailed) {
+            code.aim.onReturn();
+        }
+    }
+
+    @Override
     protected void onActorCreated(final Object actor) {
         code.actors.onCreated(actor, strands.current().context);
     }
@@ -198,7 +242,7 @@ final class VirtualWorld extends Seams {
     @Override
     protected void onThrowable(final Throwable created) {
         if (Exceptions.isAssertion(created)) {
-            if (!code.isInTestMethod()) {
+            if (!code.isInTestMethod() && !Frames.callers().contains(VERIFYING_AGAIN)) {
                 code.exceptions.onAssertion(strands.current(), created);
             }
         } else if (created instanceof IllegalStateException
@@ -209,7 +253,15 @@ final class VirtualWorld extends Seams {
 
     @Override
     protected void onResult(final Object holder, final Object result) {
-        code.exceptions.onResult(strands.current(), holder, result);
+        if (!(holder instanceof FutureTask<?> task && (task.isCancelled() || isInterruption(result)))) {
+            code.exceptions.onResult(strands.current(), holder, result);
+        }
+    }
+
+    /** A task that {@code shutdownNow} has interrupted was asked to end. */
+    private static boolean isInterruption(final Object result) {
+        return result instanceof InterruptedException
+                || (result instanceof Throwable thrown && thrown.getCause() instanceof InterruptedException);
     }
 
     @Override

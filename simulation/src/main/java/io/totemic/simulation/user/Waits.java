@@ -18,15 +18,11 @@ final class Waits {
 
     private static final long POLL_NS = 1_000_000;
 
-    /** Libraries may use {@code Object.wait} for a moment, but no simulated thread can end such a wait. */
-    private static final long REAL_WAITS_MAX_MS = 2_000;
-
     private final Loop loop;
     private final Strands strands;
     private final Findings findings;
     private UserCode.TestWait testWait;
     private boolean hasThreads;
-    private long realWaitsNs;
 
     Waits(final Loop loop, final Strands strands, final Findings findings) {
         this.loop = loop;
@@ -65,16 +61,8 @@ final class Waits {
 
     /** Loggers have locks that real threads take too, and hold for an instant. */
     private boolean isHeldOutside(final Object blocker) {
-        if (!(blocker instanceof AbstractOwnableSynchronizer lock)) {
-            return false;
-        }
-        try {
-            final Method owner = AbstractOwnableSynchronizer.class.getDeclaredMethod("getExclusiveOwnerThread");
-            owner.setAccessible(true);
-            return owner.invoke(lock) instanceof Thread thread && strands.of(thread) == null && thread.isAlive();
-        } catch (final ReflectiveOperationException e) {
-            throw new IllegalStateException(e);
-        }
+        final Thread holder = LocalLocks.holderOf(blocker);
+        return holder != null && strands.of(holder) == null && holder.isAlive();
     }
 
     void sleep(final long durationNs) throws InterruptedException {
@@ -82,19 +70,6 @@ final class Waits {
             sleepUntil(() -> false, Math.max(1, durationNs));
         } else if (Thread.interrupted()) {
             throw new InterruptedException("sleep interrupted");
-        }
-    }
-
-    /** A test method that has started no threads can only be waiting for real ones. */
-    long realWaitLeftMs() {
-        return isInTestMethod() && !hasThreads ? 0 : Math.max(1, REAL_WAITS_MAX_MS - realWaitsNs / 1_000_000);
-    }
-
-    void onRealWait(final long durationNs) {
-        realWaitsNs += durationNs;
-        if (realWaitsNs / 1_000_000 >= REAL_WAITS_MAX_MS) {
-            throw findings.refuse(strands.current() + " waits in Object.wait, which the kit cannot simulate. Use a"
-                    + " class of java.util.concurrent, such as a Condition or a CountDownLatch");
         }
     }
 

@@ -21,6 +21,8 @@ record Hook(String owner, String signature, Place place, String seam, Type type,
     enum Place {
         ENTRY,
         EXIT,
+        /** Wherever the method returns an object, with that object. */
+        RETURNED,
         /** Wherever the method has read the field {@code result}, with its value. */
         RESULT
     }
@@ -34,6 +36,10 @@ record Hook(String owner, String signature, Place place, String seam, Type type,
 
     static Hook exit(final String owner, final String signature, final String seam, final Integer... slots) {
         return new Hook(owner, signature, Place.EXIT, seam, typeOf(seam, slots.length), List.of(slots));
+    }
+
+    static Hook opened(final String owner, final String signature) {
+        return new Hook(owner, signature, Place.RETURNED, "opened", typeOf("opened", 1), List.of());
     }
 
     static Hook look(final String owner, final String signature) {

@@ -75,6 +75,9 @@ final class HookedMethod extends MethodVisitor {
         for (final Hook hook : hooks) {
             if (hook.place() == Hook.Place.EXIT && opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN) {
                 call(hook);
+            } else if (hook.place() == Hook.Place.RETURNED && opcode == Opcodes.ARETURN) {
+                mv.visitInsn(Opcodes.DUP);
+                call(hook);
             }
         }
         super.visitInsn(opcode);

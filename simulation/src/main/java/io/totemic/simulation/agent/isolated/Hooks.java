@@ -7,6 +7,7 @@ package io.totemic.simulation.agent.isolated;
 import static io.totemic.simulation.agent.isolated.Hook.entry;
 import static io.totemic.simulation.agent.isolated.Hook.exit;
 import static io.totemic.simulation.agent.isolated.Hook.look;
+import static io.totemic.simulation.agent.isolated.Hook.opened;
 
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ final class Hooks {
     private static final String PARKING = "java/util/concurrent/locks/LockSupport";
     private static final String POOL = "java/util/concurrent/ThreadPoolExecutor";
     private static final String FORK_JOIN = "java/util/concurrent/ForkJoinPool";
+    private static final String FILE = "sun/nio/ch/FileChannelImpl";
     private static final String TASK = "java/util/concurrent/FutureTask";
     private static final String FUTURE = "java/util/concurrent/CompletableFuture";
     private static final String PROMISE = "scala/concurrent/impl/Promise$DefaultPromise";
@@ -33,6 +35,7 @@ final class Hooks {
                     entry("org/apache/pekko/actor/ActorCell$", "newUid(", "actorUid"),
                     entry("java/util/UUID", "randomUUID(", "randomUuid"),
                     entry(RANDOM, "next(", "nextBits", 0, 1),
+                    entry("java/security/SecureRandom", "nextBytes([B)", "nextBytes", 0, 1),
                     exit(RANDOM, "<init>(J)", "seeded", 0),
                     exit(RANDOM, "setSeed(", "seeded", 0),
                     exit(RANDOM, "<init>()", "unseeded", 0),
@@ -48,7 +51,8 @@ final class Hooks {
                     entry(THREAD, "join(J)", "join", 0, 1),
                     // Threads and tasks.
                     entry(THREAD, "start(", "starts", 0),
-                    entry("java/lang/VirtualThread", "start(L", "starts", 0),
+                    entry("java/lang/ThreadBuilders", "newVirtualThread(", "newVirtualThread", 1, 3),
+                    entry("java/util/TimerThread", "run(", "runs"),
                     entry(THREAD, "run(", "runs"),
                     entry(THREAD, "exit(", "exits"),
                     exit(POOL, "<init>(", "poolCreated", 0),
@@ -56,15 +60,18 @@ final class Hooks {
                     entry(POOL, "addWorker(", "poolUsed", 0),
                     entry("java/util/concurrent/ScheduledThreadPoolExecutor", "delayedExecute(", "poolUsed", 0),
                     entry(FORK_JOIN, "execute(Ljava/lang/Runnable;", "execute", 1),
-                    entry(FORK_JOIN, "execute(Ljava/util/concurrent/ForkJoinTask;", "poolUsed", 0),
-                    entry(FORK_JOIN, "submit(", "poolUsed", 0),
-                    entry(FORK_JOIN, "invoke", "poolUsed", 0),
-                    entry("java/util/concurrent/ForkJoinTask", "fork(", "poolUsed", 0),
+                    entry(FORK_JOIN, "poolSubmit(", "submit", 0, 2),
+                    entry(FORK_JOIN, "externalSubmit(", "submit", 0, 1),
+                    entry("java/util/concurrent/ForkJoinTask", "fork(", "fork", 0),
                     entry(FUTURE, "orTimeout(", "orTimeout", 0, 1, 3),
                     entry(FUTURE, "completeOnTimeout(", "completeOnTimeout", 0, 1, 2, 4),
                     entry(FUTURE, "delayedExecutor(JLjava/util/concurrent/TimeUnit;)", "delayedExecutor", 0, 2),
                     entry(FUTURE, "delayedExecutor(JLjava/util/concurrent/TimeUnit;L", "delayedExecutor", 0, 2, 3),
                     entry("org/apache/pekko/actor/RepointableActorRef", "initialize(", "actorCreated", 0),
+                    // What lies outside of the JVM.
+                    entry("jdk/internal/net/http/HttpClientImpl", "send", "sendsRequest"),
+                    opened(FILE, "lock("),
+                    opened(FILE, "tryLock("),
                     // Exceptions, and who has seen them.
                     entry("java/lang/Throwable", "fillInStackTrace()", "throwable", 0),
                     exit(FUTURE + "$AltResult", "<init>(", "result", 0, 1),

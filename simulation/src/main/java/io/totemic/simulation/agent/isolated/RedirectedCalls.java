@@ -15,6 +15,8 @@ final class RedirectedCalls extends MethodVisitor {
     /** The descriptors of {@code Object.wait}, which is final. */
     private static final Set<String> WAITS = Set.of("()V", "(J)V", "(JI)V");
 
+    private static final Set<String> NOTICES = Set.of("notify()V", "notifyAll()V");
+
     /** A subclass of {@code Thread} calls {@code sleep} by its own name. */
     private final String thread;
 
@@ -46,6 +48,10 @@ final class RedirectedCalls extends MethodVisitor {
             callSeam(name, descriptor);
         } else if (opcode != Opcodes.INVOKESTATIC && name.equals("wait") && WAITS.contains(descriptor) && !isOfKit) {
             callSeam("waitOn", "(Ljava/lang/Object;" + descriptor.substring(1));
+        } else if (opcode != Opcodes.INVOKESTATIC && NOTICES.contains(name + descriptor) && !isOfKit) {
+            callSeam(name.equals("notify") ? "notifyOne" : name, "(Ljava/lang/Object;)V");
+        } else if (owner.equals("java/lang/invoke/SerializedLambda") && name.equals("getImplClass")) {
+            callSeam("implClassOf", "(L" + owner + ";)Ljava/lang/String;");
         } else if (owner.equals("java/util/SplittableRandom") && name.equals("<init>") && descriptor.equals("()V")) {
             callSeam("anySeed", "()J");
             super.visitMethodInsn(opcode, owner, name, "(J)V", false);

@@ -4,6 +4,7 @@
  */
 package io.totemic.simulation.agent.isolated;
 
+import io.totemic.simulation.seams.Seams;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,9 @@ final class Rewriter extends ClassVisitor {
     private static final List<String> OF_JDK = List.of(
             "java/util/concurrent/",
             "java/time/Clock",
+            "java/util/Collections$Synchronized",
+            "java/util/Hashtable",
+            "java/util/Timer",
             "java/util/Date",
             "java/util/Calendar",
             "java/util/GregorianCalendar",
@@ -37,9 +41,22 @@ final class Rewriter extends ClassVisitor {
             "ch/qos/logback/",
             "org/apache/logging/");
 
-    /** A class without any of these words has nothing to be rewritten. The 4 is the length of "wait". */
+    /** No thread waits while it holds a monitor of theirs, and reading all their code would delay the first test. */
+    private static final List<String> WITH_BRIEF_MONITORS =
+            List.of("io/totemic/", "org/apache/pekko/", "scala/", "net/bytebuddy/", "com/typesafe/config/");
+
+    /** A class without any of these words has no call to be redirected. Before a name stands its length. */
     private static final List<String> WORDS = List.of(
-            "nanoTime", "currentTimeMillis", "SALT32L", "REVERSE", "java/util/SplittableRandom", "sleep", "\4wait");
+            "nanoTime",
+            "currentTimeMillis",
+            "SALT32L",
+            "REVERSE",
+            "java/util/SplittableRandom",
+            "sleep",
+            "\4wait",
+            "\6notify",
+            "\11notifyAll",
+            "java/sql/");
 
     /** The packages with the calls between which a fault can fall. */
     private static final Set<String> API = Set.of(
@@ -52,6 +69,8 @@ final class Rewriter extends ClassVisitor {
             "io/totemic/client");
 
     private String owner;
+    private List<String> interfaces;
+    private boolean hasMonitorSeams;
     private boolean isThread;
     private boolean isService;
 
@@ -90,7 +109,37 @@ final class Rewriter extends ClassVisitor {
                 return true;
             }
         }
-        return text.contains(Hooks.THREAD) && Hooks.THREAD.equals(new ClassReader(code).getSuperName());
+        return (text.contains(Hooks.THREAD) && Hooks.THREAD.equals(new ClassReader(code).getSuperName()))
+                || (getsMonitorSeams(name) && mayHaveMonitors(code, text));
+    }
+
+    private static boolean getsMonitorSeams(final String name) {
+        return name.startsWith("io/totemic/examples/")
+                || (name.startsWith("java/") || name.startsWith("jdk/") || name.startsWith("sun/")
+                        ? beginsWithOneOf(OF_JDK, name)
+                        : !beginsWithOneOf(WITH_BRIEF_MONITORS, name));
+    }
+
+    /** The bytes of the two instructions may also be operands, which only costs a needless rewriting. */
+    private static boolean mayHaveMonitors(final byte[] code, final String text) {
+        final ClassReader reader = new ClassReader(code);
+        final int entry = text.indexOf(Opcodes.MONITORENTER, reader.header);
+        final boolean[] hasAny = {entry >= 0 && text.indexOf(Opcodes.MONITOREXIT, entry) >= 0};
+        reader.accept(
+                new ClassVisitor(Opcodes.ASM9) {
+                    @Override
+                    public MethodVisitor visitMethod(
+                            final int access,
+                            final String name,
+                            final String descriptor,
+                            final String signature,
+                            final String[] exceptions) {
+                        hasAny[0] |= (access & Opcodes.ACC_SYNCHRONIZED) != 0;
+                        return null;
+                    }
+                },
+                ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
+        return hasAny[0];
     }
 
     private static boolean isInApi(final String name) {
@@ -113,6 +162,12 @@ final class Rewriter extends ClassVisitor {
             final String superName,
             final String[] interfaces) {
         owner = name;
+        // Older classes can neither name their own class nor have frames.
+        this.interfaces = (version & 0xFFFF) >= Opcodes.V1_6 ? List.of(interfaces) : List.of();
+        hasMonitorSeams = (version & 0xFFFF) >= Opcodes.V1_5 && getsMonitorSeams(name);
+        if (hasMonitorSeams) {
+            Seams.addMonitorSeams(name.replace('/', '.'));
+        }
         isThread = Hooks.THREAD.equals(superName) && !name.startsWith("java/");
         isService = isInApi(name)
                 && !"java/lang/Record".equals(superName)
@@ -143,8 +198,13 @@ final class Rewriter extends ClassVisitor {
                 && !name.equals("<init>")) {
             hooks.add(Hook.exit(owner, method, "returns"));
         }
-        final MethodVisitor writer = super.visitMethod(access, name, descriptor, signature, exceptions);
-        final MethodVisitor hooked = hooks.isEmpty() ? writer : new HookedMethod(writer, descriptor, hooks);
+        if (DatabaseCall.opensConnection(interfaces, method)) {
+            hooks.add(Hook.opened(owner, method));
+        }
+        MethodVisitor hooked = super.visitMethod(access, name, descriptor, signature, exceptions);
+        hooked = hooks.isEmpty() ? hooked : new HookedMethod(hooked, descriptor, hooks);
+        hooked = DatabaseCall.isOne(interfaces, method) ? new DatabaseCall(hooked) : hooked;
+        hooked = hasMonitorSeams ? new MonitorEntries(hooked, owner, access) : hooked;
         return owner.equals(Hooks.THREAD)
                 ? hooked
                 : new RedirectedCalls(
