@@ -289,8 +289,11 @@ final class SimulatedScheduling implements Loop {
     /** Takes the next task or event; null if there is none up to this time. */
     private Runnable next(final long untilNs) {
         while (!taskWatch.isHalted()) {
-            digest = (digest ^ nowNs ^ (long) tasks.size() << 48) * MIX;
             final Event due = events.peek();
+            // Where a test stops the run makes no difference to it.
+            if (!tasks.isEmpty() || (due != null && due.atNs <= untilNs)) {
+                digest = (digest ^ (tasks.isEmpty() ? due.atNs : nowNs) ^ (long) tasks.size() << 48) * MIX;
+            }
             final boolean isEventDue = due != null && due.atNs <= nowNs;
             if (!tasks.isEmpty() && (!isEventDue || random.nextInt(4) != 0)) {
                 // Keeps the order of the other tasks, so that draining is fair.

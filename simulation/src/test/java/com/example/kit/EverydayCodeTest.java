@@ -60,7 +60,8 @@ final class EverydayCodeTest {
     void shouldLoadACacheOfCaffeineFromVirtualThreads(final SimulatedCluster cluster) {
         final AtomicInteger loads = new AtomicInteger();
         run(cluster.start(), totemic -> {
-            final Map<String, Long> rates = totemic.map("rates", String.class, Long.class).asMap();
+            final Map<String, Long> rates =
+                    totemic.map("rates", String.class, Long.class).asMap();
             final LoadingCache<String, Long> cache = Caffeine.newBuilder()
                     .expireAfterWrite(ofSeconds(5))
                     .build(key -> rates.getOrDefault(key, 0L) + loads.incrementAndGet());
@@ -80,7 +81,8 @@ final class EverydayCodeTest {
     void shouldRunAParallelStreamOnItsNode(final SimulatedCluster cluster) {
         assertThat(IntStream.range(0, 100).parallel().sum()).isEqualTo(4_950);
         run(cluster.start(), totemic -> {
-            final Map<String, Long> sums = totemic.map("sums", String.class, Long.class).asMap();
+            final Map<String, Long> sums =
+                    totemic.map("sums", String.class, Long.class).asMap();
             IntStream.range(0, 10).parallel().forEach(i -> sums.merge("on " + cluster.currentNode(), 1L, Long::sum));
             assertThat(sums.get("on 1")).isEqualTo(10);
         });
@@ -120,15 +122,20 @@ final class EverydayCodeTest {
 
     @SimulatedTest(nodes = 1, seeds = 1)
     void shouldSimulateTheThreadsOfTheTestMethod(final SimulatedCluster cluster) throws Exception {
-        final Map<String, Long> visits = cluster.start().coordinator(1).map("visits", String.class, Long.class).asMap();
+        final Map<String, Long> visits = cluster.start()
+                .coordinator(1)
+                .map("visits", String.class, Long.class)
+                .asMap();
         final ScheduledExecutorService pool = Executors.newSingleThreadScheduledExecutor();
         pool.scheduleAtFixedRate(() -> visits.merge("home", 1L, Long::sum), 1, 1, TimeUnit.SECONDS);
         cluster.runFor(ofMillis(10_500));
 
-        assertThat(pool.submit(() -> visits.get("home")).get(1, TimeUnit.SECONDS)).isEqualTo(10);
+        assertThat(pool.submit(() -> visits.get("home")).get(1, TimeUnit.SECONDS))
+                .isEqualTo(10);
     }
 
     @SimulatedTest(nodes = 1, seeds = 1)
+    @SuppressWarnings("DirectInvocationOnMock") // the thread stands for the code under test
     void shouldLetAwaitilityAndMockitoWaitInVirtualTime(final SimulatedCluster cluster) {
         final Runnable bell = mock(Runnable.class);
         final AtomicInteger heard = new AtomicInteger();
@@ -149,13 +156,15 @@ final class EverydayCodeTest {
     void shouldRefuseAnHttpClientOnlyWhenItIsUsed() throws Exception {
         Kit.passes(cluster -> run(cluster, totemic -> HttpClient.newHttpClient().close()));
 
-        try (ServerSocket own = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+        try (ServerSocket own = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
             final HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + own.getLocalPort()))
                     .build();
             assertThat(failureOf(cluster -> run(
                             cluster,
-                            totemic -> HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.discarding()))))
-                    .contains("thread main on node 1 sends a request with HttpClient", "a fake", "EverydayCodeTest.java");
+                            totemic ->
+                                    HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.discarding()))))
+                    .contains(
+                            "thread main on node 1 sends a request with HttpClient", "a fake", "EverydayCodeTest.java");
         }
     }
 

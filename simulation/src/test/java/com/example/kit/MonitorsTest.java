@@ -58,7 +58,8 @@ final class MonitorsTest {
                     account.add();
                 }
             });
-            Kit.onNode(cluster, context -> assertThat(catchThrowable(account::add)).isNull());
+            Kit.onNode(
+                    cluster, context -> assertThat(catchThrowable(account::add)).isNull());
         }
         cluster.runUntil(() -> account.cents == 12, ofSeconds(2));
 
@@ -72,7 +73,8 @@ final class MonitorsTest {
         final List<Map<String, Long>> caches =
                 List.of(new ConcurrentHashMap<>(), Collections.synchronizedMap(new HashMap<>()), new Hashtable<>());
         Kit.run(cluster.start(), totemic -> {
-            final Map<String, Long> rates = totemic.map("rates", String.class, Long.class).asMap();
+            final Map<String, Long> rates =
+                    totemic.map("rates", String.class, Long.class).asMap();
             for (final Map<String, Long> cache : caches) {
                 final Callable<Long> request = () -> cache.computeIfAbsent("euro", key -> {
                     loads.incrementAndGet();

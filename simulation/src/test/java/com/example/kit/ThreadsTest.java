@@ -9,7 +9,6 @@ import static com.example.kit.Kit.passes;
 import static com.example.kit.Kit.run;
 import static io.totemic.simulation.kit.SimulatedCluster.nodes;
 import static java.time.Duration.ofMillis;
-import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -38,20 +37,17 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.Timer;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -188,7 +184,7 @@ final class ThreadsTest {
                                             new Random().nextInt(),
                                             ThreadLocalRandom.current().nextInt(),
                                             new SplittableRandom().nextLong(),
- new SecureRandom().nextLong(),
+                                            new SecureRandom().nextLong(),
                                             new Random(42).nextInt())
                                     .toString()));
             cluster.runFor(ofMillis(1));

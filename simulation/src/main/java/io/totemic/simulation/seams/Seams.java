@@ -6,21 +6,21 @@ package io.totemic.simulation.seams;
 
 import java.lang.invoke.SerializedLambda;
 import java.security.SecureRandom;
-import java.util.Set;
-import java.util.SplittableRandom;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.ForkJoinTask;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -363,7 +363,10 @@ public abstract class Seams {
         if (seams == null || seams.isInitialising()) {
             return null;
         }
-        return Thread.ofPlatform().name(name == null ? "virtual" : name).daemon().unstarted(task);
+        return Thread.ofPlatform()
+                .name(name == null ? "virtual" : name)
+                .daemon()
+                .unstarted(task);
     }
 
     public static boolean fork(final ForkJoinTask<?> task) {

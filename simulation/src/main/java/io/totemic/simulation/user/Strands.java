@@ -183,7 +183,8 @@ final class Strands implements Baton.Run {
 
     private Strand create(final Strand.Kind kind, final Context context, final String name) {
         final Strand strand = new Strand(kind, "thread " + name, context);
-        final String process = kind == Strand.Kind.WORKER ? "simulated" : context.name().replace(' ', '-');
+        final String process =
+                kind == Strand.Kind.WORKER ? "simulated" : context.name().replace(' ', '-');
         final Thread thread = new Thread(() -> serve(strand), process + "-" + name);
         thread.setDaemon(true);
         register(strand, thread).thread.start();
@@ -353,7 +354,9 @@ final class Strands implements Baton.Run {
             before = left.size();
             left.forEach(this::end);
             // One that needs a monitor can end only after the owner.
-            left = left.stream().filter(strand -> strand.awaitedMonitor != 0 && !strand.isLost).toList();
+            left = left.stream()
+                    .filter(strand -> strand.awaitedMonitor != 0 && !strand.isLost)
+                    .toList();
         }
     }
 

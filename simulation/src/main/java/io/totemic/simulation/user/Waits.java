@@ -6,8 +6,6 @@ package io.totemic.simulation.user;
 
 import io.totemic.simulation.seams.Seams;
 import java.lang.management.ManagementFactory;
-import java.lang.reflect.Method;
-import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 import java.util.function.BooleanSupplier;
 
 /** What a wait means: for a thread of a process, for the test method, and for code that runs in the event loop. */

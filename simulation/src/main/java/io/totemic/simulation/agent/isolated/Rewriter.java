@@ -114,10 +114,10 @@ final class Rewriter extends ClassVisitor {
     }
 
     private static boolean getsMonitorSeams(final String name) {
-        return name.startsWith("io/totemic/examples/")
-                || (name.startsWith("java/") || name.startsWith("jdk/") || name.startsWith("sun/")
-                        ? beginsWithOneOf(OF_JDK, name)
-                        : !beginsWithOneOf(WITH_BRIEF_MONITORS, name));
+        if (name.startsWith("java/") || name.startsWith("jdk/") || name.startsWith("sun/")) {
+            return beginsWithOneOf(OF_JDK, name);
+        }
+        return name.startsWith("io/totemic/examples/") || !beginsWithOneOf(WITH_BRIEF_MONITORS, name);
     }
 
     /** The bytes of the two instructions may also be operands, which only costs a needless rewriting. */
