@@ -62,6 +62,7 @@ public final class Activities {
     public CompletionStage<Void> stop(final Kind kind) {
         // A handler that closes its application would wait for itself.
         ExitWatch.blame(Thread.currentThread());
+        Onlooker.current().onClosing();
         final List<Activity> chosen;
         synchronized (this) {
             isStopping = true;

@@ -65,6 +65,9 @@ public class Onlooker {
     /** A write is refused, because it cannot be encoded. */
     public void onUnsendableWrite(final String explanation) {}
 
+    /** A node or client begins to close, while callbacks may still be calling it. */
+    public void onClosing() {}
+
     /** The handler of a job is called. */
     public void onAttempt(final String queue, final String job, final int attempt) {}
 

@@ -10,6 +10,7 @@ import io.totemic.PayloadType;
 import io.totemic.annotation.InternalApi;
 import io.totemic.async.Activities;
 import io.totemic.async.Deadline;
+import io.totemic.async.Onlooker;
 import io.totemic.async.Stall;
 import io.totemic.client.transport.Transport;
 import io.totemic.clientprotocol.Answer;
@@ -537,6 +538,7 @@ public final class TotemicClient implements Coordinator {
     private synchronized void beginToClose() {
         if (!isClosed) {
             isClosed = true;
+            Onlooker.current().onClosing();
             elections.values().forEach(Election::close);
             undrained.forEach(StateCalls::close);
             final CompletionStage<Void> written = activities.writes().end();

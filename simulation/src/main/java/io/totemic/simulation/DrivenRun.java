@@ -23,6 +23,7 @@ import io.totemic.simulation.check.TraceHash;
 import io.totemic.simulation.schedule.Action;
 import io.totemic.simulation.schedule.LinkConditions;
 import io.totemic.simulation.schedule.Schedule;
+import io.totemic.simulation.user.Findings;
 import io.totemic.simulation.user.Owner;
 import io.totemic.simulation.user.ReplicaWatch;
 import io.totemic.simulation.user.RunLog;
@@ -516,9 +517,10 @@ public final class DrivenRun {
             userCode.thrown(node, "actor " + actor, failure);
             return;
         }
-        failures.add("actor " + actor + " on node " + node.process().node() + " failed: " + failure);
+        final Throwable own = Findings.thrownIn(failure);
+        failures.add("actor " + actor + " on node " + node.process().node() + " failed: " + own);
         if (cause == null) {
-            cause = failure;
+            cause = own;
         }
     }
 

@@ -227,7 +227,7 @@ final class NodeTasks implements SimulatedScheduling.TaskWatch {
 
     /** Reports that an actor of a user on the node has failed. */
     void failed(final SimulatedNode node, final ActorRef<?> actor, final Throwable cause) {
-        failures.failed(node, actor.path().toStringWithoutAddress(), thrownIn(cause));
+        failures.failed(node, actor.path().toStringWithoutAddress(), cause);
     }
 
     /**
@@ -240,23 +240,12 @@ final class NodeTasks implements SimulatedScheduling.TaskWatch {
         while (message != null) {
             if (message instanceof Failed failed && failed.child().equals(actor.self())) {
                 if (!isHandledBy(parent, failed)) {
-                    failures.failed(node, actor.self().path().toStringWithoutAddress(), thrownIn(failed.cause()));
+                    failures.failed(node, actor.self().path().toStringWithoutAddress(), failed.cause());
                 }
                 return;
             }
             message = message.next();
         }
-    }
-
-    /** What the behaviour has thrown. Pekko wraps that if the actor was starting, or if a supervisor has stopped it. */
-    private static Throwable thrownIn(final Throwable failure) {
-        return switch (failure) {
-            // Its field is not the cause of the Throwable.
-            case ActorAdapter.TypedActorFailedException stopped -> thrownIn(stopped.cause());
-            case ActorInitializationException starting
-            when starting.getCause() != null -> thrownIn(starting.getCause());
-            default -> failure;
-        };
     }
 
     /**

@@ -25,6 +25,8 @@ final class Excuses {
     /** A refusal reaches its caller as text, so that tells which kind it was. */
     private final Map<String, Boolean> isLapsed = new LinkedHashMap<>();
 
+    private boolean hasAnyClosed;
+
     Excuses(final RunLog log) {
         this.log = log;
     }
@@ -45,6 +47,10 @@ final class Excuses {
         if (isLapsed.size() > EXPLANATIONS_MAX) {
             isLapsed.remove(isLapsed.keySet().iterator().next());
         }
+    }
+
+    void onClosing() {
+        hasAnyClosed = true;
     }
 
     /** Whether this failure, or one of its causes, is no mistake of the code that has just met it. */
@@ -70,9 +76,10 @@ final class Excuses {
             // A node that is starting gives these too.
             case UNKNOWN, NOT_QUORATE, NOT_READY, FORGOTTEN -> true;
             case FULL -> log.hasFault();
-            // A fault can end a state or a session, whose calls are then refused.
+            // A fault or a shutdown can end a state or a session, whose calls are then refused.
             case REFUSED ->
-                notDone instanceof StaleTokenException || isLapsed.getOrDefault(notDone.explanation(), log.hasFault());
+                notDone instanceof StaleTokenException
+                        || isLapsed.getOrDefault(notDone.explanation(), log.hasFault() || hasAnyClosed);
         };
     }
 }

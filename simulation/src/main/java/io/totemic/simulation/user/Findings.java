@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+import org.apache.pekko.actor.ActorInitializationException;
+import org.apache.pekko.actor.typed.internal.adapter.ActorAdapter;
 
 /** What fails a test besides the assertions of its method. The first finding stops the run. */
 @InternalApi
@@ -66,11 +68,23 @@ public final class Findings {
 
     /** An exception has ended {@code what}, such as {@code thread sales on node 2}. */
     void thrown(final Context context, final String what, final Throwable thrown) {
-        if (context.hasReached(Owner.Phase.LEAVING) || isTolerated(thrown)) {
-            log.add(context.owner(), RunLog.Kind.OUTPUT, what + " ends with " + thrown);
+        final Throwable own = thrownIn(thrown);
+        if (context.hasReached(Owner.Phase.LEAVING) || isTolerated(thrown) || isTolerated(own)) {
+            log.add(context.owner(), RunLog.Kind.OUTPUT, what + " ends with " + own);
         } else {
-            add(what + " failed: " + thrown, thrown);
+            add(what + " failed: " + own, own);
         }
+    }
+
+    /** What a behaviour has thrown. Pekko wraps that if the actor was starting, or if a supervisor has stopped it. */
+    public static Throwable thrownIn(final Throwable failure) {
+        return switch (failure) {
+            // Its field is not the cause of the Throwable.
+            case ActorAdapter.TypedActorFailedException stopped -> thrownIn(stopped.cause());
+            case ActorInitializationException starting
+            when starting.getCause() != null -> thrownIn(starting.getCause());
+            default -> failure;
+        };
     }
 
     void assertion(final String what, final Throwable created) {

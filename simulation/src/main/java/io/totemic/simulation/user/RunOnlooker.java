@@ -94,6 +94,11 @@ public final class RunOnlooker extends Onlooker {
     }
 
     @Override
+    public void onClosing() {
+        code.findings().excuses.onClosing();
+    }
+
+    @Override
     public void onAttempt(final String queue, final String job, final int attempt) {
         log(() -> "queue " + queue + ": calls the handler of job " + Words.id(job) + ", attempt " + attempt);
     }
