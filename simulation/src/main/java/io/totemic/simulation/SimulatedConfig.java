@@ -30,21 +30,41 @@ final class SimulatedConfig {
     private static final String TOTEMIC = "totemic.";
     private static final int DEFAULT_NETMTU_BYTES = 29_620;
 
+    /** Totemic's own scenarios and histories were drawn for these timeouts. */
+    private static final String SHORT_TIMEOUTS = """
+                token: 1000
+                token_coefficient: 0
+            """;
+
     private SimulatedConfig() {}
 
     static String corosyncConf(final Scenario scenario) {
         return corosyncConf(scenario.nodes(), scenario.totem());
     }
 
+    /** With a token timeout of 1 s and no silence, unless {@code totem} has others. */
     static String corosyncConf(final int nodes, final SortedMap<String, String> totem) {
+        return corosyncConf(nodes, SHORT_TIMEOUTS, totem);
+    }
+
+    /** With the defaults of an embedded node, unless {@code totem} has others. */
+    static String corosyncConfOfRealNodes(final int nodes, final SortedMap<String, String> totem) {
+        final SortedMap<String, String> keys = new TreeMap<>(totem);
+        // Fewer than three nodes cannot exclude one.
+        if (nodes >= 3 && !"no".equals(keys.get(TOTEMIC + "exclude_sick"))) {
+            keys.putIfAbsent(Scenario.SILENCE, Integer.toString(TotemConfig.USUAL_SILENCE_MS));
+        }
+        keys.remove(Scenario.SILENCE, "0");
+        return corosyncConf(nodes, "", keys);
+    }
+
+    private static String corosyncConf(final int nodes, final String timeouts, final SortedMap<String, String> totem) {
         final StringBuilder text = new StringBuilder("""
                 totem {
                     version: 2
                     cluster_name: simulated
                     secauth: off
-                    token: 1000
-                    token_coefficient: 0
-                """);
+                """).append(timeouts);
         totem.forEach((key, value) -> {
             if (!isElsewhere(key)) {
                 text.append(key).append(": ").append(value).append('\n');

@@ -39,7 +39,7 @@ final class AfterFaultsTest {
     /** The profile draws nodes of other builds for this seed. */
     @Test
     void shouldLeaveNoNodeWithAnOlderBuild() {
-        Seeds.ofNodes(3).from(2).count(1).check(cluster -> {
+        Seeds.ofNodes(3).from(5).count(1).check(cluster -> {
             expectEntryAfter(FaultProfile.DEFAULT, cluster);
 
             final Trace trace = cluster.trace();

@@ -132,7 +132,7 @@ final class ExplanationTest {
     void shouldWriteEveryFaultOfAProfileAsACall(@TempDir final Path folder) throws Exception {
         final List<String> timelines = new ArrayList<>();
         final Consumer<Consumer<SimulatedCluster>> run = faults -> timelines.add(find(
-                catchThrowable(() -> Seeds.ofNodes(3).from(3).count(1).check(cluster -> {
+                catchThrowable(() -> Seeds.ofNodes(3).from(5).count(1).check(cluster -> {
                             cluster.start().startThreadOnEach("main", totemic -> totemic.election("billing"));
                             faults.accept(cluster);
                             throw new IllegalStateException("over");
@@ -141,7 +141,7 @@ final class ExplanationTest {
                 "timeline: (.*)"));
         System.setProperty("totemic.shrink", "0");
         try {
-            run.accept(cluster -> cluster.injectFaults(FaultProfile.CONGESTION, ofSeconds(5))
+            run.accept(cluster -> cluster.injectFaults(FaultProfile.CONGESTION, ofSeconds(10))
                     .injectFaults(FaultProfile.CRASHES, ofSeconds(3))
                     .injectFaults(FaultProfile.DEFAULT, ofSeconds(10)));
         } finally {
@@ -181,7 +181,7 @@ final class ExplanationTest {
                         }))
                 .getMessage();
 
-        assertThat(message).contains("with 1 of its", ".runToCall(", "The files show that run. It fails after");
+        assertThat(message).contains("with 1 of its", ".stallAfterCall(", "The files show that run. It fails after");
     }
 
     @SimulatedTest(seeds = 3)

@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 
 final class ReadmeSampleTest {
 
-    @SimulatedTest(seeds = 2)
+    /** With the timeouts of real nodes, as for a reader of the README. */
+    @SimulatedTest(
+            seeds = 2,
+            totem = {"token: 3000", "token_coefficient: 650", "totemic.silence: 900"})
     @Tag("full")
     @Tag("virtual")
     void shouldLoseNoSale(final SimulatedCluster cluster) {

@@ -34,10 +34,14 @@ final class LeaderElectionTest {
         final List<Place> acts = new ArrayList<>();
         final Map<Place, LeaderElection> owners = new TreeMap<>();
         final Services<LeaderElection> elections = elections(cluster, new ArrayList<>());
-        elections.repeat(election -> election.token().ifPresent(token -> {
-            acts.add(token);
-            assertThat(owners.computeIfAbsent(token, first -> election)).isSameAs(election);
-        }));
+        elections.repeat(election -> {
+            // A node may be paused just after it has asked, so an act counts from the moment of asking.
+            final int asked = acts.size();
+            election.token().ifPresent(token -> {
+                acts.add(asked, token);
+                assertThat(owners.computeIfAbsent(token, first -> election)).isSameAs(election);
+            });
+        });
 
         cluster.runFor(SOON).pause(leader(cluster, elections), FAIL_OVER).runFor(FAIL_OVER);
         elections.disturb();

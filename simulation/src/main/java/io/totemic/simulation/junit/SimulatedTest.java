@@ -43,7 +43,8 @@ public @interface SimulatedTest {
 
     /**
      * Keys of the {@code totem} section of corosync.conf, as {@code "token: 500"}. Keys of its {@code quorum} section
-     * have the prefix {@code quorum.}, and {@code "votes.2: 3"} sets the votes of node 2.
+     * have the prefix {@code quorum.}, and {@code "votes.2: 3"} sets the votes of node 2. Other keys have the value in
+     * the resource {@code totemic-simulation.properties}, or else the default of an embedded node.
      */
     String[] totem() default {};
 

@@ -30,8 +30,14 @@ final class FaultCalls {
             case Action.Crash crash -> call("crash", crash.node().value());
             case Action.Leave leave -> call("leaveAtOnce", leave.node().value());
             case Action.Pause pause -> call("pause", pause.node().value(), Duration.ofNanos(pause.durationNs()));
-            case Action.AwaitCalls await ->
-                call("runToCall", await.node().value(), await.calls(), InjectedFaults.AIM_WITHIN);
+            case Action.Await aim
+            when aim.isCall() -> call("stallAfterCall", aim.node().value(), aim.name(), aim.times());
+            case Action.Await aim ->
+                call("runToStep", aim.node().value(), aim.name(), aim.times(), FaultScript.AIM_WITHIN);
+            case Action.Kill kill -> call("kill", kill.node().value());
+            case Action.HandOver leave -> call("leave", leave.node().value());
+            case Action.Deploy deploy ->
+                call(deploy.isNew() ? "deploy" : "rollBack", deploy.node().value());
             case Action.Slow slow -> call("slow", slow.node().value(), slow.factor());
             case Action.LoseDisk lose -> call("loseDisk", lose.node().value());
             case Action.Partition partition ->
@@ -58,6 +64,8 @@ final class FaultCalls {
             return time.toNanos() % MS == 0
                     ? "Duration.ofMillis(" + time.toMillis() + ")"
                     : "Duration.ofNanos(" + time.toNanos() + "L)";
+        } else if (value instanceof String text) {
+            return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
         } else if (value instanceof NodeSet nodes) {
             return call("nodes", nodes.asList().stream().map(NodeId::value).toArray());
         } else if (value instanceof NodeId node) {

@@ -6,46 +6,49 @@ package io.totemic.simulation.kit;
 
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.simulation.DrivenRun;
 import io.totemic.simulation.schedule.Action;
 import io.totemic.simulation.schedule.FaultProfile;
-import io.totemic.simulation.schedule.LinkConditions;
 import io.totemic.simulation.schedule.Scenario;
-import io.totemic.simulation.schedule.Schedule;
 import io.totemic.simulation.schedule.Step;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Supplier;
 
 /** The calls of {@code injectFaults} in one run: draws their faults or replays given ones, and remembers them. */
 final class InjectedFaults {
 
-    /** A fault waits this long for the call that it is aimed at. */
-    static final Duration AIM_WITHIN = Duration.ofMillis(500);
-
     private static final long NEXT_CALL = 0x9E37_79B9_7F4A_7C15L;
-    private static final int AIMED_CALLS_MAX = 3;
+    private static final long SALT = 0x3C6E_F372_FE94_F82BL;
 
-    /** What one call has injected. Its steps are timed from {@code beganNs} on. */
-    record Injection(long beganNs, Scenario scenario) {
+    /** One seed in this many goes on with the whole mix of its profile after its first outage. */
+    private static final int MIXED_ONES = 5;
+
+    /**
+     * What one call has injected. Its steps are timed from {@code beganNs} on.
+     *
+     * @param hasRepaired whether the call had to begin by starting nodes
+     */
+    record Injection(long beganNs, boolean hasRepaired, Scenario scenario) {
 
         /** Statements that do the same. */
         List<String> statements(final NodeSet all) {
             final List<String> statements = new ArrayList<>();
-            if (!scenario.network().equals(LinkConditions.CALM)) {
-                statements.add("cluster." + FaultCalls.call("degrade", all, all, scenario.network()) + ";");
+            if (hasRepaired) {
+                statements.add("cluster.start();");
             }
             String aim = "";
             for (final Step step : scenario.schedule().steps()) {
                 final String call = (aim.isEmpty() ? at(step.atNs()) : aim) + "." + FaultCalls.of(step.action());
-                aim = step.action() instanceof Action.AwaitCalls ? call : "";
+                aim = step.action() instanceof Action.Await ? call : "";
                 if (aim.isEmpty()) {
                     statements.add(call + ";");
                 }
+            }
+            if (!aim.isEmpty()) {
+                statements.add(aim + ";");
             }
             statements.add(at(scenario.durationNs()) + ".heal().start();");
             return statements;
@@ -57,14 +60,18 @@ final class InjectedFaults {
     }
 
     private final SimulatedCluster cluster;
-    private final Duration takeover;
-    private final List<Injection> injections = new ArrayList<>();
-    private final Set<NodeId> withLostDisks = new HashSet<>();
+    private final DrivenRun run;
+    private final ProfileMix mix;
+
+    /** A test may fail in the middle of a call, which has then injected only some of its faults. */
+    private final List<Supplier<Injection>> injections = new ArrayList<>();
+
     private List<Scenario> given = List.of();
 
-    InjectedFaults(final SimulatedCluster cluster, final Duration takeover) {
+    InjectedFaults(final SimulatedCluster cluster, final DrivenRun run) {
         this.cluster = cluster;
-        this.takeover = takeover;
+        this.run = run;
+        mix = new ProfileMix(cluster.all(), run.settings());
     }
 
     /** The first calls inject these scenarios, whatever the seed would draw. */
@@ -73,91 +80,75 @@ final class InjectedFaults {
     }
 
     List<Injection> injections() {
-        return injections;
+        return injections.stream().map(Supplier::get).toList();
     }
 
-    void inject(final FaultProfile profile, final Duration duration, final boolean hasThreads) {
+    void inject(final FaultProfile profile, final Duration duration) {
         final int call = injections.size();
         final Duration began = cluster.now();
-        final Scenario scenario = call < given.size() ? given.get(call) : draw(profile, duration, hasThreads);
-        injections.add(new Injection(began.toNanos(), scenario));
-        if (!scenario.network().equals(LinkConditions.CALM)) {
-            cluster.degrade(cluster.all(), cluster.all(), scenario.network());
+        final FaultScript script = new FaultScript(cluster, cluster.seed(), duration);
+        final boolean isAnyDown = !cluster.up().equals(cluster.all());
+        final Runnable faults =
+                call < given.size() ? () -> script.replay(given.get(call)) : plan(script, profile, duration, call);
+        injections.add(() -> new Injection(began.toNanos(), isAnyDown, script.scenario()));
+        if (isAnyDown) {
+            cluster.start();
         }
-        boolean isAimed = false;
-        for (final Step step : scenario.schedule().steps()) {
-            if (!isAimed) {
-                cluster.at(began.plusNanos(step.atNs()));
-            }
-            isAimed = step.action() instanceof Action.AwaitCalls;
-            if (step.action() instanceof Action.AwaitCalls aim) {
-                cluster.runToCall(aim.node().value(), aim.calls(), AIM_WITHIN);
-            } else {
-                cluster.act(step.action());
-            }
-        }
+        faults.run();
         cluster.at(began.plus(duration)).heal().start();
     }
 
-    private Scenario draw(final FaultProfile profile, final Duration duration, final boolean hasThreads) {
-        final long seed = cluster.seed() + injections.size() * NEXT_CALL;
-        final Outages outages = new Outages(profile, cluster.all(), takeover);
-        if (hasThreads && seed % 2 == 0 && outages.fitInto(duration)) {
-            return outages.draw(seed, duration);
+    /** Refuses a call that could inject nothing, before it changes anything. */
+    private Runnable plan(
+            final FaultScript script, final FaultProfile profile, final Duration duration, final int call) {
+        final long seed = cluster.seed() + call * NEXT_CALL;
+        final SplittableRandom random = new SplittableRandom(seed ^ SALT);
+        final Targets targets = new Targets(run, seed, random);
+        final Outages outages = new Outages(script, targets, random, profile, cluster.all(), run.settings());
+        if (duration.compareTo(outages.shortestRun()) < 0) {
+            throw new IllegalArgumentException("in " + duration.toMillis() + " ms no node would notice a fault of the"
+                    + " profile " + profile.name() + ": give injectFaults at least "
+                    + outages.shortestRun().toMillis() + " ms");
         }
-        final Scenario drawn = profile.scenario(seed, cluster.all().size(), duration.toNanos());
-        final List<Step> steps = new ArrayList<>(drawn.schedule().steps());
-        // Users have members of their own.
-        steps.removeIf(step -> step.action().isOfMember() || !isSurvivable(step.action(), profile));
-        if (!hasThreads) {
-            return drawn.with(new Schedule(steps));
+        final List<Step> onlyMix = outages.exist() ? List.of() : mix.draw(profile, random, duration.toNanos());
+        if (!outages.exist() && onlyMix.isEmpty()) {
+            throw new IllegalArgumentException("the profile " + profile.name() + " has no fault for a cluster of "
+                    + cluster.all().size() + ": use FaultProfile.DEFAULT, or runFor to let time pass without faults");
         }
-        steps.removeIf(step -> isTraffic(step.action()));
-        return aimed(drawn.with(new Schedule(steps)), new SplittableRandom(seed));
-    }
-
-    /**
-     * Totemic keeps its promises only while a majority keeps its disks. A node of the previous release would refuse
-     * what is new even after the faults, so only the profile that is about builds may start one.
-     */
-    private boolean isSurvivable(final Action action, final FaultProfile profile) {
-        if (action instanceof Action.LoseDisk lose) {
-            if (withLostDisks.size() < (cluster.all().size() - 1) / 2) {
-                withLostDisks.add(lose.node());
+        return () -> {
+            run.userCode().ifPresent(code -> code.aim().observe(targets));
+            try {
+                if (outages.exist()) {
+                    draw(script, profile, targets, outages, random, Math.floorMod(seed, MIXED_ONES) == 0);
+                } else {
+                    ProfileMix.inject(onlyMix, script, targets, random);
+                }
+            } finally {
+                run.userCode().ifPresent(code -> code.aim().observe(null));
             }
-            return withLostDisks.contains(lose.node());
-        }
-        return !(action instanceof Action.Build) || profile.equals(FaultProfile.UPGRADE);
-    }
-
-    /** An application with threads makes its own traffic. */
-    private static boolean isTraffic(final Action action) {
-        return action instanceof Action.Send || action instanceof Action.LeaveGroup;
-    }
-
-    /** Code takes no virtual time between two calls, so a fault at a random time would never fall there. */
-    private static Scenario aimed(final Scenario scenario, final SplittableRandom random) {
-        final List<Step> steps = new ArrayList<>();
-        for (final Step step : scenario.schedule().steps()) {
-            victimOf(step.action())
-                    .filter(node -> random.nextInt(4) > (step.action() instanceof Action.Pause ? 0 : 1))
-                    .ifPresent(node -> steps.add(
-                            new Step(step.atNs(), new Action.AwaitCalls(node, 1 + random.nextInt(AIMED_CALLS_MAX)))));
-            steps.add(step);
-        }
-        return scenario.with(new Schedule(steps));
-    }
-
-    private static Optional<NodeId> victimOf(final Action action) {
-        return switch (action) {
-            case Action.Pause pause -> Optional.of(pause.node());
-            case Action.Crash crash -> Optional.of(crash.node());
-            case Action.Partition partition ->
-                partition.parts().stream()
-                        .filter(part -> !part.isEmpty())
-                        .min(Comparator.comparingInt(NodeSet::size))
-                        .map(part -> part.asList().get(0));
-            default -> Optional.empty();
         };
+    }
+
+    private void draw(
+            final FaultScript script,
+            final FaultProfile profile,
+            final Targets targets,
+            final Outages outages,
+            final SplittableRandom random,
+            final boolean isMixed) {
+        outages.leadIn();
+        final List<NodeId> outdated = cluster.versions().outdated();
+        if (outdated.isEmpty()) {
+            outages.drawFirst();
+        } else {
+            new RollingDeploy(script, targets, outages, random).inject(outdated, profile);
+        }
+        if (isMixed) {
+            ProfileMix.inject(mix.draw(profile, random, script.leftNs()), script, targets, random);
+        }
+        boolean hasTime = !isMixed || cluster.all().size() == 1;
+        while (hasTime) {
+            hasTime = outages.drawNext(0);
+        }
     }
 }

@@ -13,7 +13,6 @@ import io.totemic.clientprotocol.Limits;
 import io.totemic.config.SystemConfig;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
-import io.totemic.protocol.QuorumVerdict;
 import io.totemic.simulation.DrivenRun;
 import io.totemic.simulation.NodeView;
 import io.totemic.simulation.SimulatedHost;
@@ -26,6 +25,7 @@ import io.totemic.simulation.schedule.LinkConditions;
 import io.totemic.simulation.schedule.PortConditions;
 import io.totemic.simulation.schedule.Schedule;
 import io.totemic.simulation.schedule.Step;
+import io.totemic.simulation.user.Aim;
 import io.totemic.simulation.user.Owner;
 import io.totemic.simulation.user.RunLog;
 import io.totemic.simulation.user.UserCode;
@@ -60,18 +60,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  */
 public final class SimulatedCluster {
 
-    /** Interval in virtual time at which a condition is checked while the cluster runs until it holds. */
-    private static final long LOOK_NS = 1_000_000L;
-
-    /** How long the test method may block in a call that has no timeout. */
-    private static final Duration BLOCKED_MAX = Duration.ofMinutes(10);
-
     /** How long a healthy cluster has after the test to end the wait of a thread. */
     private static final Duration LAST_WAIT = Duration.ofMinutes(1);
-
-    private static final String ONE_RING = "all nodes that are up are one ring";
-    private static final long PAUSE_NOTICED_NS = 100_000_000L;
-    private static final long PROLONGATION_NOTICED_NS = 1_000_000_000L;
 
     /** Makes tests and the simulation draw different random numbers from one seed. */
     private static final long SALT = 0x2545_F491_4F6C_DD1DL;
@@ -84,7 +74,11 @@ public final class SimulatedCluster {
     private final ClientNetwork clients = new ClientNetwork(this);
     private final WallClocks wallClocks = new WallClocks(this);
 
+    private final Versions versions = new Versions(this);
+    private final Stops stops = new Stops();
     private final InjectedFaults faults;
+    private final RingWaits rings;
+    private final PassingTime passing;
     private final Coordinators coordinators;
     private NamePrefix prefix;
     private final List<Step> applied = new ArrayList<>();
@@ -95,15 +89,18 @@ public final class SimulatedCluster {
     SimulatedCluster(final DrivenRun run, final long seed, final int nodes) {
         this.run = run;
         this.seed = seed;
-        faults = new InjectedFaults(this, run.takeover());
         coordinators = new Coordinators(run);
         prefix = NamePrefix.of(run.systemSettings().getString(NamePrefix.SETTING));
         all = nodes(IntStream.rangeClosed(1, nodes).toArray());
+        faults = new InjectedFaults(this, run);
+        rings = new RingWaits(this, run);
+        passing = new PassingTime(this, run, clients);
         random = new SplittableRandom(seed ^ SALT);
+        onStarted.add(versions::onStarted);
         onStarted.add(node -> run.resources(node).wallClock(wallClocks.of(node)));
         onStarted.add(clients::onStarted);
         onStarted.add(coordinators::onStarted);
-        run.userCode().ifPresent(code -> code.connect(wallClocks::timeOf, this::block));
+        run.userCode().ifPresent(code -> code.connect(wallClocks::timeOf, passing::block));
         run.onStarted(node -> List.copyOf(onStarted).forEach(action -> action.accept(node)));
     }
 
@@ -165,8 +162,12 @@ public final class SimulatedCluster {
      * keeps running.
      */
     public SimulatedCluster kill(final int... nodes) {
-        crash(nodes);
-        Arrays.stream(nodes).forEach(node -> act(new Action.TellWill(NodeId.of(node), Action.Life.LAST)));
+        for (final int node : nodes) {
+            applied.add(new Step(run.nowNs(), new Action.Crash(NodeId.of(node))));
+            note("kill", node);
+            run.apply(new Action.Crash(NodeId.of(node)));
+        }
+        Arrays.stream(nodes).forEach(node -> run.apply(new Action.TellWill(NodeId.of(node), Action.Life.LAST)));
         return this;
     }
 
@@ -181,6 +182,7 @@ public final class SimulatedCluster {
      */
     public SimulatedCluster leave(final int... nodes) {
         Arrays.stream(nodes).forEach(node -> {
+            applied.add(new Step(run.nowNs(), new Action.Leave(NodeId.of(node))));
             note("leave", node);
             run.leave(NodeId.of(node));
         });
@@ -190,6 +192,29 @@ public final class SimulatedCluster {
     /** Makes this node announce that it leaves, and end, without waiting for its replicas to hand over. */
     public SimulatedCluster leaveAtOnce(final int node) {
         return act(new Action.Leave(NodeId.of(node)));
+    }
+
+    /**
+     * Whether the node whose code calls this runs the new version of the application. Call it in the code of {@link
+     * #startThreadOnEach}, {@link #spawnOnEach} or {@link #openOnEach}, to choose what to start. Nodes begin with the
+     * old version. Once code has asked, {@link #injectFaults} deploys the new one, node by node.
+     *
+     * @throws IllegalStateException if the caller is the test method or a client
+     */
+    public boolean isNewVersion() {
+        return versions.isNewOn(NodeId.of(callingNode("isNewVersion")));
+    }
+
+    /** Makes the node {@link #leave} if it is up, and starts it with the {@linkplain #isNewVersion new version}. */
+    public SimulatedCluster deploy(final int node) {
+        versions.install(NodeId.of(node), true);
+        return this;
+    }
+
+    /** Like {@link #deploy}, with the old version. */
+    public SimulatedCluster rollBack(final int node) {
+        versions.install(NodeId.of(node), false);
+        return this;
     }
 
     /** Sends the clients of a running node away, as a daemon does before it leaves. Completes when it may leave. */
@@ -393,15 +418,17 @@ public final class SimulatedCluster {
     }
 
     /**
-     * Runs the cluster for this duration under faults drawn from the seed, then heals it and starts all nodes.
-     * Each call draws other faults. Settings that the profile would change in corosync.conf are left alone.
+     * Starts all nodes, runs the cluster for this duration under faults drawn from the seed, then heals it and starts
+     * all nodes again. Each call injects at least one fault, and draws other faults than the last.
      *
-     * <p>If the test has started threads, every other seed takes out one node at a time, until the others have taken
-     * over. If it has not, there is traffic in a group of the simulation. Only a minority ever loses its disks.
+     * <p>Most faults take out a node whose code is at work, just after one of its calls or messages, until the others
+     * have taken over. Every fifth seed goes on with the whole mix of the profile. Only a minority ever loses its
+     * disks. If the code has {@linkplain #isNewVersion two versions}, the faults begin with a rolling deploy.
+     *
+     * @throws IllegalArgumentException if the profile has no fault that this cluster would notice in this time
      */
     public SimulatedCluster injectFaults(final FaultProfile profile, final Duration duration) {
-        faults.inject(
-                profile, duration, run.userCode().filter(UserCode::hasThreads).isPresent());
+        faults.inject(profile, duration);
         return this;
     }
 
@@ -409,13 +436,13 @@ public final class SimulatedCluster {
 
     /** Runs the cluster for this duration. */
     public SimulatedCluster runFor(final Duration duration) {
-        proceed(run.nowNs() + duration.toNanos());
+        passing.proceed(run.nowNs() + duration.toNanos());
         return this;
     }
 
     /** Runs the cluster until {@link #now} is this time, unless that has passed. A failure lists its faults so. */
     public SimulatedCluster at(final Duration time) {
-        proceed(Math.max(run.nowNs(), time.toNanos()));
+        passing.proceed(Math.max(run.nowNs(), time.toNanos()));
         return this;
     }
 
@@ -425,40 +452,38 @@ public final class SimulatedCluster {
      * not begun, so that a fault can fall between them.
      */
     public SimulatedCluster runToCall(final int node, final int calls, final Duration atMost) {
-        return up().contains(NodeId.of(node)) ? runToCall(run.processOf(NodeId.of(node)), calls, atMost) : this;
+        return runTo(NodeId.of(node), Stops.toCall(calls), atMost);
     }
 
     SimulatedCluster runToCall(final Owner process, final int calls, final Duration atMost) {
-        if (calls < 1) {
-            throw new IllegalArgumentException("calls is " + calls + ", must be at least 1");
-        }
-        userCode().aim().at(process, calls);
-        try {
-            return runFor(atMost);
-        } finally {
-            userCode().aim().at(null, 0);
-        }
+        userCode().aim().runTo(process, Stops.toCall(calls), () -> runFor(atMost));
+        return this;
     }
 
-    /** The test method waits in a call of the JDK. */
-    private void block(final BooleanSupplier isWoken, final long timeoutNs) {
-        if (!runAtMost(isWoken, timeoutNs < 0 ? BLOCKED_MAX : Duration.ofNanos(timeoutNs)) && timeoutNs < 0) {
-            throw failure(
-                    "a call of the test method has not returned in " + BLOCKED_MAX.toMinutes() + " minutes:"
-                            + UserCode.describeCall() + run.describeWaits(),
-                    null);
-        }
+    /**
+     * Runs the cluster until an actor or stream on this node has handled so many further messages, or a thread has
+     * run so many times until it waits, but no longer than {@code atMost}.
+     *
+     * @param name as in the timeline, without numbers: {@code "actor /system/billing"} or {@code "thread main"}
+     */
+    public SimulatedCluster runToStep(final int node, final String name, final int steps, final Duration atMost) {
+        return runTo(NodeId.of(node), stops.toStep(NodeId.of(node), name, steps), atMost);
     }
 
-    private boolean runAtMost(final BooleanSupplier condition, final Duration atMost) {
-        final long untilNs = run.nowNs() + atMost.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (run.nowNs() >= untilNs) {
-                return false;
-            }
-            proceed(Math.min(untilNs, run.nowNs() + LOOK_NS));
+    /**
+     * During the next {@link #runToStep} of this node, the thread or actor that makes the given call of a method of
+     * Totemic, counted from 1, stalls before its next statement. So one fault can find several of them there.
+     */
+    public SimulatedCluster stallAfterCall(final int node, final String method, final int calls) {
+        stops.stallAfterCall(NodeId.of(node), method, calls);
+        return this;
+    }
+
+    SimulatedCluster runTo(final NodeId node, final Aim.Plan plan, final Duration atMost) {
+        if (run.isUp(node)) {
+            userCode().aim().runTo(run.processOf(node), plan, () -> runFor(atMost));
         }
-        return true;
+        return this;
     }
 
     /** Runs the cluster until the condition holds. Fails the test if that takes longer than {@code atMost}. */
@@ -472,7 +497,7 @@ public final class SimulatedCluster {
     }
 
     SimulatedCluster runUntil(final Supplier<String> what, final BooleanSupplier condition, final Duration atMost) {
-        if (!runAtMost(condition, atMost)) {
+        if (!passing.runAtMost(condition, atMost)) {
             throw failure("waited " + seconds(atMost.toNanos()) + " until " + what.get() + run.describeWaits(), null);
         }
         return this;
@@ -483,38 +508,23 @@ public final class SimulatedCluster {
      * they have left. Waits at most as long as this may take after the last fault.
      */
     public SimulatedCluster awaitOneRing() {
-        // A pause that is not over yet can still cause a ban, once the others hear from the node again.
-        runUntilOneRing(pausedUntilNs + PAUSE_NOTICED_NS);
-        // A ban for earlier stalls can begin late, when the ring has ceased to need the node.
-        final long knownNs = run.trace().quarantinedUntilNs();
-        runUntil(
-                ONE_RING,
-                () -> isOneRing() || run.trace().quarantinedUntilNs() > knownNs,
-                Duration.ofNanos(run.settleNs()));
-        // When a ban ends, it is prolonged if the node has stalled meanwhile, so the limit is taken again after it.
-        runUntilOneRing(run.trace().quarantinedUntilNs() + PROLONGATION_NOTICED_NS);
-        return awaitOneRing(Duration.ofNanos(run.settleNs()));
+        rings.awaitOneRing(pausedUntilNs);
+        return this;
     }
 
-    private void runUntilOneRing(final long latestNs) {
-        while (!isOneRing() && run.nowNs() < latestNs) {
-            proceed(run.nowNs() + LOOK_NS);
-        }
-    }
-
-    private boolean isOneRing() {
-        return all.asList().stream().noneMatch(run::isRestarting) && isRingOf(up());
+    boolean isOneRing() {
+        return rings.isOneRing();
     }
 
     /** Runs the cluster until all nodes that are up form one ring. */
     public SimulatedCluster awaitOneRing(final Duration atMost) {
-        return runUntil(ONE_RING, this::isOneRing, atMost);
+        return runUntil(RingWaits.ONE_RING, this::isOneRing, atMost);
     }
 
     /** Runs the cluster until these nodes, and no others, form one ring. */
     public SimulatedCluster awaitRing(final Duration atMost, final int... members) {
         final NodeSet ring = nodes(members);
-        return runUntil("{" + ring + "} are one ring", () -> isRingOf(ring), atMost);
+        return runUntil("{" + ring + "} are one ring", () -> rings.isRingOf(ring), atMost);
     }
 
     /** Runs the cluster until the node is quorate. */
@@ -687,9 +697,13 @@ public final class SimulatedCluster {
      * @throws IllegalStateException if the caller is the test method or a client
      */
     public int currentNode() {
+        return callingNode("currentNode");
+    }
+
+    private int callingNode(final String method) {
         final Owner process = userCode().owner();
         if (process == null || process.node() == 0) {
-            throw new IllegalStateException("currentNode() is for code that runs on a node");
+            throw new IllegalStateException(method + "() is for code that runs on a node");
         }
         return process.node();
     }
@@ -827,7 +841,7 @@ public final class SimulatedCluster {
     /** Runs all checkers, and fails the test if they find a violation. */
     void check() {
         run.finishUserCode();
-        throwFailures();
+        passing.throwFailures();
         final List<String> violations = run.check();
         if (!violations.isEmpty()) {
             throw failure(String.join("\n", violations), null);
@@ -837,8 +851,9 @@ public final class SimulatedCluster {
     /** Fails the test if a thread would wait for ever. This lets the cluster run on, so it is the last check. */
     void checkWaits() {
         run.userCode()
-                .ifPresent(code -> code.checkWaits(isOver -> heal().start().runAtMost(isOver, LAST_WAIT)));
-        throwFailures();
+                .ifPresent(
+                        code -> code.checkWaits(isOver -> heal().start().passing.runAtMost(isOver, LAST_WAIT)));
+        passing.throwFailures();
     }
 
     String hash() {
@@ -847,6 +862,10 @@ public final class SimulatedCluster {
 
     InjectedFaults faults() {
         return faults;
+    }
+
+    Versions versions() {
+        return versions;
     }
 
     /** What the test has done to the nodes and their network. */
@@ -873,46 +892,6 @@ public final class SimulatedCluster {
     private <T> ActorRef<T> spawn(
             final NodeId node, final String name, final Function<TotemicNode, Behavior<T>> behavior) {
         return run.spawn(node, run.within(node, () -> behavior.apply(run.totemic(node))), name);
-    }
-
-    private void proceed(final long untilNs) {
-        if (run.userCode().filter(UserCode::isOnOtherThread).isPresent()) {
-            throw new IllegalStateException(
-                    "only the test method can run the cluster; code on a node or client sleeps or waits instead");
-        }
-        try {
-            while (!clients.isIdle() && run.nowNs() < untilNs && !run.isHalted()) {
-                final Runnable ofClients = () -> clients.runDue(run.nowNs());
-                run.userCode().ifPresentOrElse(code -> code.step(ofClients), ofClients);
-                run.runUntil(Math.min(untilNs, run.nowNs() + LOOK_NS));
-            }
-            run.runUntil(untilNs);
-        } catch (final IllegalStateException e) {
-            throw failure(e.getMessage(), e);
-        }
-        throwFailures();
-    }
-
-    private void throwFailures() {
-        final List<String> failures = run.failures();
-        if (!failures.isEmpty()) {
-            throw failure(String.join("\n", failures), run.cause());
-        }
-    }
-
-    private boolean isRingOf(final NodeSet members) {
-        NodeView first = null;
-        for (final NodeId node : members) {
-            final NodeView view = run.view(node);
-            if (!view.members().equals(members) || view.verdict() == QuorumVerdict.State.PENDING) {
-                return false;
-            }
-            if (first != null && !first.ringId().equals(view.ringId())) {
-                return false;
-            }
-            first = view;
-        }
-        return first != null;
     }
 
     private void requireUp(final int node) {

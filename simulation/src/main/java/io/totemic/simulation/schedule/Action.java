@@ -53,8 +53,20 @@ public sealed interface Action {
      */
     record Pause(NodeId node, long durationNs) implements Action {}
 
-    /** Only in tests of applications: the next action waits until so many calls of the node's code have returned. */
-    record AwaitCalls(NodeId node, int calls) implements Action {}
+    /**
+     * Only in tests of applications: the next fault waits until the node's code has taken so many steps of this name.
+     * With {@code isCall}, the code that meanwhile makes this call of the named method stalls until that fault.
+     */
+    record Await(NodeId node, boolean isCall, String name, int times) implements Action {}
+
+    /** Only in tests of applications: a {@link Crash} that the host of the node reports. */
+    record Kill(NodeId node) implements Action {}
+
+    /** Only in tests of applications: a {@link Leave} that waits until the replicas of the node have handed over. */
+    record HandOver(NodeId node) implements Action {}
+
+    /** Only in tests of applications: the node leaves if it is up, and starts with the new or old version. */
+    record Deploy(NodeId node, boolean isNew) implements Action {}
 
     /** A turn of the node's ring loop takes {@code factor} times as long; 1 is normal speed. */
     record Slow(NodeId node, int factor) implements Action {}

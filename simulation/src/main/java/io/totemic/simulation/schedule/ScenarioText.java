@@ -87,7 +87,10 @@ public final class ScenarioText {
             case Action.TellWill will -> "will " + will.node() + " " + name(will.life());
             case Action.Leave leave -> "leave " + leave.node();
             case Action.Pause pause -> "pause " + pause.node() + " " + seconds(pause.durationNs());
-            case Action.AwaitCalls await -> "await-calls " + await.node() + " " + await.calls();
+            case Action.Await await -> "await " + await.node() + " " + await.times() + " " + await.name();
+            case Action.Kill kill -> "kill " + kill.node();
+            case Action.HandOver leave -> "hand-over " + leave.node();
+            case Action.Deploy deploy -> (deploy.isNew() ? "deploy " : "roll-back ") + deploy.node();
             case Action.Slow slow -> "slow " + slow.node() + " " + slow.factor();
             case Action.JumpClock jump -> "clock " + jump.node() + " " + seconds(jump.byNs());
             case Action.LoseDisk lose -> "lose-disk " + lose.node();

@@ -19,7 +19,8 @@ import java.util.function.Function;
  * test depends on them.
  *
  * <p>Such a test usually fails because one fault has hit a short window. Without the faults before it, that fault hits
- * another moment, so it is tried alone with many seeds before faults are removed one by one.
+ * another moment, so it is tried alone, on each node and with many seeds, before faults are removed
+ * one by one.
  */
 public final class FaultShrinker {
 
@@ -46,6 +47,7 @@ public final class FaultShrinker {
             shrinker.dropLaterFaults();
             shrinker.tryLastFaultsAlone();
             shrinker.dropFaults();
+            shrinker.dropAims();
             shrinker.tidy();
         }
         return new Shrunk(attempts.best(), attempts.runs(), attempts.violations(), !attempts.isOver());
@@ -59,7 +61,7 @@ public final class FaultShrinker {
     }
 
     private static boolean isAim(final Step step) {
-        return step.action() instanceof Action.AwaitCalls;
+        return step.action() instanceof Action.Await;
     }
 
     private static boolean isRepair(final Action action) {
@@ -76,7 +78,9 @@ public final class FaultShrinker {
         return switch (repair) {
             case Action.Start start ->
                 fault.equals(new Action.Crash(start.node()))
+                        || fault.equals(new Action.Kill(start.node()))
                         || fault.equals(new Action.Leave(start.node()))
+                        || fault.equals(new Action.HandOver(start.node()))
                         || fault instanceof Action.Throw;
             case Action.Restore restore ->
                 fault instanceof Action.Degrade degrade
@@ -102,7 +106,11 @@ public final class FaultShrinker {
             final boolean isNeeded = isRepair(step.action())
                     ? kept.stream()
                             .anyMatch(earlier -> faults.contains(earlier) && repairs(step.action(), earlier.action()))
-                    : faults.contains(isAim(step) && i + 1 < all.size() ? all.get(i + 1) : step);
+                    : all.subList(i, all.size()).stream()
+                            .filter(next -> !isAim(next))
+                            .findFirst()
+                            .map(faults::contains)
+                            .orElse(true);
             if (isNeeded || step.action().isWork()) {
                 kept.add(step);
             }
@@ -161,7 +169,9 @@ public final class FaultShrinker {
     private boolean failsAlone(final List<Step> faults, final int seeds) {
         final Scenario candidate = calm(keeping(attempts.best(), faults));
         for (int i = 0; i < seeds; i++) {
-            if (attempts.isKeptAsIs(candidate.withSeed(candidate.seed() + i))) {
+            // Without the earlier faults, another node may be the one that leads.
+            final Scenario moved = NodeRotation.of(candidate, i % candidate.nodes());
+            if (attempts.isKeptAsIs(moved.withSeed(candidate.seed() + i / candidate.nodes()))) {
                 return true;
             }
         }
@@ -179,6 +189,18 @@ public final class FaultShrinker {
                 if (!attempts.isKept(keeping(attempts.best(), faults))) {
                     from += part;
                 }
+            }
+        }
+    }
+
+    /** Of the code that a fault has caught between two statements, most has no part in the failure. */
+    private void dropAims() {
+        for (final Step aim : attempts.best().schedule().steps()) {
+            if (aim.action() instanceof Action.Await await && await.isCall()) {
+                final List<Step> steps =
+                        new ArrayList<>(attempts.best().schedule().steps());
+                steps.remove(aim);
+                attempts.isKeptAsIs(attempts.best().with(new Schedule(steps)));
             }
         }
     }

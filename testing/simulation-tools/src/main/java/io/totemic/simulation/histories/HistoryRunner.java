@@ -27,9 +27,9 @@ public final class HistoryRunner implements AutoCloseable {
     public Histories.Outcome run(final HistoryKind kind, final long seed, final Variation variation) {
         final Function<SimulatedCluster, History> begin = prepared.computeIfAbsent(
                 new Preparation(kind, variation.nodes()),
-                first -> kind.prepare(simulation, new ClusterSettings(first.nodes, new TreeMap<>(), false)));
+                first -> kind.prepare(simulation, ClusterSettings.withShortTimeouts(first.nodes, new TreeMap<>())));
         final SeedRun run =
-                new SeedRun(simulation, seed, new ClusterSettings(variation.nodes(), variation.keys(), false));
+                new SeedRun(simulation, seed, ClusterSettings.withShortTimeouts(variation.nodes(), variation.keys()));
         if (variation.hasDevice()) {
             SimulatedQuorumDevice.of(run.cluster());
         }

@@ -201,7 +201,9 @@ final class LeaseHistory implements History {
         if (hasSilence && random.nextInt(12) > 0) {
             keys.put(Scenario.SILENCE, any(SILENCES_MS).toString());
         }
-        cluster.host(node.value()).edit(new ClusterSettings(cluster.all().size(), keys, false).cluster());
+        cluster.host(node.value())
+                .edit(ClusterSettings.withShortTimeouts(cluster.all().size(), keys)
+                        .cluster());
     }
 
     private Behavior<LockTable.Event> holder(final TotemicNode node) {

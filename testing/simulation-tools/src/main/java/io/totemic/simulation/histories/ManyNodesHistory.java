@@ -61,7 +61,8 @@ final class ManyNodesHistory implements History {
 
     @Override
     public List<String> run() {
-        final ClusterConfig config = new ClusterSettings(all.size(), new TreeMap<>(KEYS), false).cluster();
+        final ClusterConfig config = ClusterSettings.withShortTimeouts(all.size(), new TreeMap<>(KEYS))
+                .cluster();
         all.forEach(node -> cluster.host(node.value()).edit(config));
         cluster.start().awaitOneRing(STEP_MAX).runFor(BEACONS_END);
         measureIdleTraffic();

@@ -180,7 +180,9 @@ final class SequencerHistory implements History {
     private void makePatient(final NodeId node) {
         final TreeMap<String, String> keys = new TreeMap<>(variation.keys());
         keys.putAll(Map.of("token", "8000", "hold", "70", "token_retransmit", "95"));
-        cluster.host(node.value()).edit(new ClusterSettings(cluster.all().size(), keys, false).cluster());
+        cluster.host(node.value())
+                .edit(ClusterSettings.withShortTimeouts(cluster.all().size(), keys)
+                        .cluster());
     }
 
     private void onRingEvent(final Trace.ProcessId process, final Trace.RingEvent event) {

@@ -116,7 +116,7 @@ final class SickHistory implements History {
         if (hasDefaultTimers && (!hasSilence || hasMildPair || Variation.hasLongFrames(cluster.seed()))) {
             keys.put("netmtu", BadPorts.LONG_FRAMES);
         }
-        config = new ClusterSettings(cluster.all().size(), keys, false).cluster();
+        config = ClusterSettings.withShortTimeouts(cluster.all().size(), keys).cluster();
         cluster.all().forEach(node -> cluster.host(node.value()).edit(config));
         story.add(keys + (isDurable ? ", durable" : ", in memory"));
     }
