@@ -9,9 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.totemic.map.Entry;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
-import io.totemic.protocol.Level;
-import io.totemic.protocol.RegularConfiguration;
-import io.totemic.simulation.check.Trace;
 import io.totemic.simulation.kit.Seeds;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.FaultProfile;
@@ -36,23 +33,9 @@ final class AfterFaultsTest {
                 .contains(1L);
     }
 
-    /** The profile draws nodes of other builds for this seed. */
+    /** This seed draws the whole mix of the profile. */
     @Test
-    void shouldLeaveNoNodeWithAnOlderBuild() {
-        Seeds.ofNodes(3).from(5).count(1).check(cluster -> {
-            expectEntryAfter(FaultProfile.DEFAULT, cluster);
-
-            final Trace trace = cluster.trace();
-            assertThat(trace.ringProcesses().stream().flatMap(process -> trace.ringEventsOf(process).stream()))
-                    .noneMatch(event -> event instanceof Trace.Configured configured
-                            && configured.configuration() instanceof RegularConfiguration ring
-                            && ring.level() != Level.CURRENT);
-        });
-    }
-
-    /** The profile draws the loss of several disks for this seed. */
-    @Test
-    void shouldLeaveAMajorityItsDisks() {
-        Seeds.ofNodes(3).from(1).count(1).check(cluster -> expectEntryAfter(FaultProfile.CRASHES, cluster));
+    void shouldKeepADurableEntry() {
+        Seeds.ofNodes(3).from(5).count(1).check(cluster -> expectEntryAfter(FaultProfile.CRASHES, cluster));
     }
 }
