@@ -31,7 +31,6 @@ import io.totemic.simulation.user.RunOnlooker;
 import io.totemic.simulation.user.UserCode;
 import io.totemic.spi.NodeResources;
 import io.totemic.spi.NodeServices;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -173,12 +172,6 @@ public final class DrivenRun {
      */
     public long settleNs() {
         return settleNs + Math.max(0, trace.quarantinedUntilNs() - scheduling.nowNs());
-    }
-
-    /** How long the other nodes take to form a ring without a node that has fallen silent. */
-    public Duration takeover() {
-        return Duration.ofMillis((long) settings.cluster().totem().tokenMs()
-                + settings.cluster().totem().consensusMs());
     }
 
     /** Everything that has happened so far. */
