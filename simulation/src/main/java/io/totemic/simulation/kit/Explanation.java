@@ -207,7 +207,7 @@ final class Explanation {
         final SimulatedCluster cluster = smallest.cluster();
         final StringBuilder text =
                 new StringBuilder("\nWith seed " + cluster.seed() + ", the test fails in the same way with ");
-        text.append(faults()).append(" of its ").append(drawn).append(" faults");
+        text.append(drawn == 1 ? "its only fault" : faults() + " of its " + drawn + " faults");
         if (!isMinimal) {
             text.append(" (-D" + PROPERTY + "=" + 2 * Integer.getInteger(PROPERTY, RUNS) + " may find fewer)");
         }

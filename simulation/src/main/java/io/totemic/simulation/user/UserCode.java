@@ -119,11 +119,6 @@ public final class UserCode implements AutoCloseable {
         return self.kind == Strand.Kind.DRIVER && self.pins == 0;
     }
 
-    /** Whether no step of the simulation is running. */
-    public boolean isBetweenSteps() {
-        return strands.isBetweenSteps();
-    }
-
     /** Whether a thread of the simulation is running, and not the thread of the test. */
     public boolean isOnOtherThread() {
         return strands.current().kind != Strand.Kind.DRIVER;
@@ -323,11 +318,6 @@ public final class UserCode implements AutoCloseable {
     public void startThread(final Owner owner, final String name, final Runnable body) {
         waits.onThreadStarted();
         strands.start(new Context(owner, true), name, body);
-    }
-
-    /** Whether the test has started a thread. */
-    public boolean hasThreads() {
-        return waits.hasThreads();
     }
 
     /** Where the next fault is to fall. */

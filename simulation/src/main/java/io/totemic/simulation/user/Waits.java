@@ -36,10 +36,6 @@ final class Waits {
         hasThreads = true;
     }
 
-    boolean hasThreads() {
-        return hasThreads;
-    }
-
     boolean park(final Object blocker, final long timeoutNs) {
         final Strand self = strands.current();
         if (isHeldOutside(blocker)) {

@@ -31,6 +31,19 @@ final class Samples {
 
     static final List<String> RUNS = new ArrayList<>();
 
+    /** A thread that the initialiser of a class starts outlives the run, and is not simulated. */
+    private static final class Library {
+        static Thread intruder;
+
+        private static final class Background {
+            static {
+                intruder.start();
+            }
+
+            static void load() {}
+        }
+    }
+
     @BeforeEach
     void begin(final SimulatedCluster cluster) {
         RUNS.add("begins " + cluster.seed());
@@ -85,7 +98,8 @@ final class Samples {
         cluster.runFor(SECOND);
         final Thread intruder = new Thread(() -> victim.tell("surprise"), "intruder");
         intruder.setUncaughtExceptionHandler((thread, thrown) -> RUNS.add(thrown.toString()));
-        intruder.start();
+        Library.intruder = intruder;
+        Library.Background.load();
         intruder.join();
         cluster.runFor(SECOND);
     }

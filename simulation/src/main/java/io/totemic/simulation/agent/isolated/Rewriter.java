@@ -7,8 +7,10 @@ package io.totemic.simulation.agent.isolated;
 import io.totemic.simulation.seams.Seams;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
@@ -45,18 +47,24 @@ final class Rewriter extends ClassVisitor {
     private static final List<String> WITH_BRIEF_MONITORS =
             List.of("io/totemic/", "org/apache/pekko/", "scala/", "net/bytebuddy/", "com/typesafe/config/");
 
-    /** A class without any of these words has no call to be redirected. Before a name stands its length. */
-    private static final List<String> WORDS = List.of(
-            "nanoTime",
-            "currentTimeMillis",
-            "SALT32L",
-            "REVERSE",
-            "java/util/SplittableRandom",
-            "sleep",
-            "\4wait",
-            "\6notify",
-            "\11notifyAll",
-            "java/sql/");
+    private static final int UTF8_TAG = 1;
+
+    /** A class that has none of these constants makes no call that needs a seam, and is no part of a JDBC driver. */
+    private static final byte[][] WORDS = Stream.of(
+                    "nanoTime",
+                    "currentTimeMillis",
+                    "SALT32L",
+                    "REVERSE",
+                    "java/util/SplittableRandom",
+                    "sleep",
+                    "wait",
+                    "notify",
+                    "notifyAll",
+                    "java/sql/Driver",
+                    "java/sql/SQLException",
+                    "javax/sql/DataSource")
+            .map(word -> word.getBytes(StandardCharsets.UTF_8))
+            .toArray(byte[][]::new);
 
     /** The packages with the calls between which a fault can fall. */
     private static final Set<String> API = Set.of(
@@ -103,14 +111,23 @@ final class Rewriter extends ClassVisitor {
         if (!Hooks.of(name).isEmpty() || isInApi(name)) {
             return true;
         }
-        final String text = new String(code, StandardCharsets.ISO_8859_1);
-        for (final String word : WORDS) {
-            if (text.contains(word)) {
+        final ClassReader reader = new ClassReader(code);
+        for (int i = 1; i < reader.getItemCount(); i++) {
+            final int item = reader.getItem(i);
+            if (item > 0 && code[item - 1] == UTF8_TAG && isWord(code, item + 2, reader.readUnsignedShort(item))) {
                 return true;
             }
         }
-        return (text.contains(Hooks.THREAD) && Hooks.THREAD.equals(new ClassReader(code).getSuperName()))
-                || (getsMonitorSeams(name) && mayHaveMonitors(code, text));
+        return Hooks.THREAD.equals(reader.getSuperName()) || (getsMonitorSeams(name) && mayHaveMonitors(reader, code));
+    }
+
+    private static boolean isWord(final byte[] code, final int from, final int length) {
+        for (final byte[] word : WORDS) {
+            if (word.length == length && Arrays.equals(word, 0, length, code, from, from + length)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean getsMonitorSeams(final String name) {
@@ -121,8 +138,8 @@ final class Rewriter extends ClassVisitor {
     }
 
     /** The bytes of the two instructions may also be operands, which only costs a needless rewriting. */
-    private static boolean mayHaveMonitors(final byte[] code, final String text) {
-        final ClassReader reader = new ClassReader(code);
+    private static boolean mayHaveMonitors(final ClassReader reader, final byte[] code) {
+        final String text = new String(code, StandardCharsets.ISO_8859_1);
         final int entry = text.indexOf(Opcodes.MONITORENTER, reader.header);
         final boolean[] hasAny = {entry >= 0 && text.indexOf(Opcodes.MONITOREXIT, entry) >= 0};
         reader.accept(
