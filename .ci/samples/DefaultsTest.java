@@ -87,6 +87,7 @@ final class DefaultsTest extends Application {
             throw new IOException("no route");
         });
 
+        cluster.tolerate(IOException.class);
         queue.put("a");
         cluster.runFor(ofSeconds(60));
 
@@ -189,6 +190,7 @@ final class DefaultsTest extends Application {
             claimed.complete(job);
             return new CompletableFuture<>();
         });
+        cluster.tolerate(IOException.class);
         queue.put("a");
         return cluster.await(claimed, A_WHILE);
     }
