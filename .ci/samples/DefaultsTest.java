@@ -190,7 +190,6 @@ final class DefaultsTest extends Application {
             claimed.complete(job);
             return new CompletableFuture<>();
         });
-        cluster.tolerate(IOException.class);
         queue.put("a");
         return cluster.await(claimed, A_WHILE);
     }
