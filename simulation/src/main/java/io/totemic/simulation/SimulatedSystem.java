@@ -43,7 +43,7 @@ final class SimulatedSystem implements AutoCloseable {
 
     SimulatedSystem(final Config config) {
         this.config = config;
-        system = create("totemic-simulation", ActorSystemSetup.create(BootstrapSetup.create(config)));
+        system = create("totemic-simulation", ActorSystemSetup.create(bootstrap()));
     }
 
     /**
@@ -51,7 +51,11 @@ final class SimulatedSystem implements AutoCloseable {
      * terminate it.
      */
     ActorSystem<SpawnProtocol.Command> create(final String name, final Setup extension) {
-        return create(name, ActorSystemSetup.create(BootstrapSetup.create(config), extension));
+        return create(name, ActorSystemSetup.create(bootstrap(), extension));
+    }
+
+    private BootstrapSetup bootstrap() {
+        return BootstrapSetup.create(config).withClassloader(ManifestsOnce.ofThread());
     }
 
     private ActorSystem<SpawnProtocol.Command> create(final String name, final ActorSystemSetup setup) {
