@@ -127,6 +127,18 @@ final class CrashTest {
     }
 
     @SimulatedTest(nodes = 1, seeds = 1)
+    void shouldCloseAConnectionThatItsNodeHasNotReceivedYet(final SimulatedCluster cluster) throws SQLException {
+        cluster.start().startThread(1, "main", totemic -> book(() -> DriverManager.getConnection(URL), 1, 1));
+        cluster.runToCall(1, 1, ofSeconds(1)).crash(1);
+
+        assertThat(cluster.timeline()).anyMatch(line -> line.contains("has just returned from getConnection"));
+        final ResultSet sessions =
+                auditor.createStatement().executeQuery("select count(*) from information_schema.sessions");
+        assertThat(sessions.next()).isTrue();
+        assertThat(sessions.getInt(1)).isEqualTo(1);
+    }
+
+    @SimulatedTest(nodes = 1, seeds = 1)
     void shouldLetARestartedNodeLockItsFile(final SimulatedCluster cluster, @TempDir final Path folder) {
         final List<Boolean> locked = new ArrayList<>();
         final List<FileChannel> open = new ArrayList<>();

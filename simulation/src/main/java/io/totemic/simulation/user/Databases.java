@@ -35,7 +35,7 @@ final class Databases {
         self.context = self.inside;
         if (self.context.owner() != null) {
             final String call = Frames.lastCall();
-            if (!call.startsWith("connect") && !call.startsWith("executeQuery")) {
+            if (!call.startsWith("connect") && !call.startsWith("getConnection") && !call.startsWith("executeQuery")) {
                 log.add(self.context.owner(), RunLog.Kind.HOLDER, "JDBC " + call + (hasFailed ? ", fails" : ""));
             }
         }

@@ -39,7 +39,10 @@ public final class Handles {
     }
 
     void onOpened(final AutoCloseable resource) {
-        final Owner owner = strands.current().context.owner();
+        final Strand self = strands.current();
+        // A connection is its caller's before the driver has returned it. The files of a database are not.
+        final boolean isConnecting = self.outsideCalls == 1 && resource instanceof Connection;
+        final Owner owner = (isConnecting ? self.inside : self.context).owner();
         if (owner != null) {
             final List<AutoCloseable> held = byOwner.computeIfAbsent(owner, none -> new ArrayList<>());
             held.removeIf(Handles::isClosed);

@@ -80,7 +80,7 @@ final class Pools {
         strands.adopt(isOfPool ? last.context : new Context(starter.context.owner(), true), thread);
     }
 
-    static boolean isOfJvm(final Thread thread) {
+    private static boolean isOfJvm(final Thread thread) {
         return thread.getClass().getName().equals("jdk.internal.misc.InnocuousThread");
     }
 

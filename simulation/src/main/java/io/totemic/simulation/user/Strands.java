@@ -37,6 +37,9 @@ final class Strands implements Baton.Run {
 
     private static final int THREADS_MAX = 5_000;
 
+    /** This thread of the JVM tells a timer that nobody can use it any more, which the run need not hear of. */
+    private static final String CLEANER = "Common-Cleaner";
+
     private final Loop loop;
     private final Pauses pauses;
     private final Findings findings;
@@ -277,7 +280,10 @@ final class Strands implements Baton.Run {
     void checkpoint() {
         final Strand self = current();
         final Owner owner = self.context.owner();
-        if (canWait() && owner != null && (owner.pauseLeftNs() > 0 || owner.phase() == Owner.Phase.ENDED)) {
+        if (!isEnding
+                && canWait()
+                && owner != null
+                && (owner.pauseLeftNs() > 0 || owner.phase() == Owner.Phase.ENDED)) {
             resume(self);
             suspend(self);
         }
@@ -315,7 +321,7 @@ final class Strands implements Baton.Run {
         if (Thread.currentThread().equals(current().thread)) {
             strand.hasBeenSignalled |= wait != null && wait.isForSignal();
             wake(strand);
-        } else if (!Pools.isOfJvm(Thread.currentThread())) {
+        } else if (!Thread.currentThread().getName().equals(CLEANER)) {
             findings.addForGood(
                     strand + " waits for thread " + Thread.currentThread().getName()
                             + ", which is not simulated. Start that thread in the test method or with startThread,"

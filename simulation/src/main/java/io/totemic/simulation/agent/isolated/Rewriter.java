@@ -219,8 +219,8 @@ final class Rewriter extends ClassVisitor {
             hooks.add(Hook.opened(owner, method));
         }
         MethodVisitor hooked = super.visitMethod(access, name, descriptor, signature, exceptions);
-        hooked = hooks.isEmpty() ? hooked : new HookedMethod(hooked, descriptor, hooks);
         hooked = DatabaseCall.isOne(interfaces, method) ? new DatabaseCall(hooked) : hooked;
+        hooked = hooks.isEmpty() ? hooked : new HookedMethod(hooked, descriptor, hooks);
         hooked = hasMonitorSeams ? new MonitorEntries(hooked, owner, access) : hooked;
         return owner.equals(Hooks.THREAD)
                 ? hooked
