@@ -22,6 +22,8 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -86,6 +88,37 @@ final class InjectedFaultsTest {
         assertThat(cluster.timeline().stream().skip(before))
                 .as(profile.name())
                 .anyMatch(line -> line.contains("is on ring"));
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("virtual")
+    void shouldCrashANodeThatHasAnsweredBeforeItsWrite() {
+        ofRealNodes(3).from(10).count(1).check(cluster -> {
+            final List<String> confirmed = new ArrayList<>();
+            cluster.start().awaitOneRing().startThreadOnEach("main", totemic -> {
+                final var orders = totemic.map("orders", String.class, Long.class);
+                final var _ = orders.asMap().size();
+                while (true) {
+                    final String order = UUID.randomUUID().toString();
+                    final var _ = orders.put(order, 1L).exceptionally(_ -> null);
+                    // The answer passes through several tasks, and so is given after the step that writes.
+                    final var _ = CompletableFuture.runAsync(() -> {})
+                            .thenRunAsync(() -> {})
+                            .thenRunAsync(() -> confirmed.add(order));
+                    Thread.sleep(500);
+                }
+            });
+            cluster.injectFaults(FaultProfile.CRASHES, ofSeconds(6)).awaitOneRing();
+            final List<String> old = List.copyOf(confirmed);
+            cluster.runFor(ofSeconds(2));
+
+            assertThat(old)
+                    .anyMatch(order -> !cluster.coordinator(1)
+                            .map("orders", String.class, Long.class)
+                            .asMap()
+                            .containsKey(order));
+        });
     }
 
     @Test

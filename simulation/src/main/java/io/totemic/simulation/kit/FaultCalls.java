@@ -32,6 +32,7 @@ final class FaultCalls {
             case Action.Pause pause -> call("pause", pause.node().value(), Duration.ofNanos(pause.durationNs()));
             case Action.Await aim
             when aim.isCall() -> call("stallAfterCall", aim.node().value(), aim.name(), aim.times());
+            case Action.Await aim when aim.isRestOfInstant() -> call("runFor", Duration.ZERO);
             case Action.Await aim ->
                 call("runToStep", aim.node().value(), aim.name(), aim.times(), FaultScript.AIM_WITHIN);
             case Action.Kill kill -> call("kill", kill.node().value());

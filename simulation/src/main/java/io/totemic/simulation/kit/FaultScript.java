@@ -102,6 +102,10 @@ final class FaultScript {
                 // A stall alone may make the test fail.
                 ambush.awaited().forEach(aim -> steps.add(new Step(fromNs, aim)));
             }
+            if (target.isInFlight() && steps.size() > before) {
+                steps.add(new Step(fromNs, Action.Await.restOfInstant(target.node())));
+                perform(steps.getLast().action());
+            }
         }
         steps.add(new Step(steps.size() > before ? fromNs : nowNs() - beganNs, fault));
         perform(fault);
@@ -124,6 +128,7 @@ final class FaultScript {
         switch (action) {
             case Action.Await aim
             when aim.isCall() -> cluster.stallAfterCall(aim.node().value(), aim.name(), aim.times());
+            case Action.Await aim when aim.isRestOfInstant() -> cluster.runFor(Duration.ZERO);
             case Action.Await aim -> cluster.runToStep(aim.node().value(), aim.name(), aim.times(), AIM_WITHIN);
             case Action.Pause(NodeId node, long durationNs) ->
                 cluster.pause(node.value(), Duration.ofNanos(durationNs));

@@ -37,8 +37,9 @@ final class Targets implements Aim.Observer {
      * @param skips how often that site is let pass before
      * @param stallsAtEnd whether the code stalls at that site, a call; otherwise it goes on until it waits
      * @param stalls calls after which other code of the node stalls until the fault
+     * @param isInFlight whether the node's code first does all that it can without an answer from the ring
      */
-    record Target(NodeId node, Site end, int skips, boolean stallsAtEnd, List<Site> stalls) {}
+    record Target(NodeId node, Site end, int skips, boolean stallsAtEnd, List<Site> stalls, boolean isInFlight) {}
 
     /** What a fault does to the code of its node. */
     enum Effect {
@@ -51,6 +52,13 @@ final class Targets implements Aim.Observer {
     /** Calls whose answer may be out of date when the code acts on it. */
     private static final Pattern CHECK =
             Pattern.compile("(is|get|has|contains|try|await|check|lock|acquire|token|leader|read|executeQuery).*");
+
+    /** Calls whose effect a fault can still undo when they return a future. */
+    private static final Pattern WRITE =
+            Pattern.compile("(put|remove|replace|update|compareAnd|transact|publish|send|submit|apply)\\w*");
+
+    /** So many faults fall while a write is on its way, for code that acts as if that write had been made. */
+    private static final int IN_FLIGHT_ONE_IN = 4;
 
     private static final long SOON_NS = 1_000_000_000L;
 
@@ -140,7 +148,14 @@ final class Targets implements Aim.Observer {
         final ToDoubleFunction<NodeId> importance =
                 node -> 1 + (run.isHolder(node) ? 6 : 0) + (active.containsValue(List.of(node)) ? 3 : 0);
         if (active.isEmpty()) {
-            return new Target(pick(nodes.asList(), importance, random.nextDouble()), null, 0, false, List.of());
+            return new Target(pick(nodes.asList(), importance, random.nextDouble()), null, 0, false, List.of(), false);
+        }
+        final List<Site> writes =
+                active.keySet().stream().filter(Targets::isWrite).toList();
+        if (!writes.isEmpty() && random.nextInt(IN_FLIGHT_ONE_IN) == 0) {
+            final Site write = pick(writes, site -> active.get(site).size() == 1 ? 4 : 1, random.nextDouble());
+            return new Target(
+                    pick(active.get(write), importance, random.nextDouble()), write, 0, false, List.of(), true);
         }
         final Site end = pick(
                 List.copyOf(active.keySet()),
@@ -156,7 +171,12 @@ final class Targets implements Aim.Observer {
                 random.nextInt(Math.clamp(burst, 1, SKIPS_MAX)),
                 // Where there is other code, this call is among the stalls of other faults.
                 end.isCall() && random.nextInt(stalls.isEmpty() ? 2 : 4) == 0,
-                stalls);
+                stalls,
+                false);
+    }
+
+    private static boolean isWrite(final Site site) {
+        return site.isCall() && WRITE.matcher(site.name()).matches();
     }
 
     /** The sites that are expected soon, each with its nodes, in an order that is the same in each run. */

@@ -57,7 +57,17 @@ public sealed interface Action {
      * Only in tests of applications: the next fault waits until the node's code has taken so many steps of this name.
      * With {@code isCall}, the code that meanwhile makes this call of the named method stalls until that fault.
      */
-    record Await(NodeId node, boolean isCall, String name, int times) implements Action {}
+    record Await(NodeId node, boolean isCall, String name, int times) implements Action {
+
+        /** The next fault waits until all that takes no time has happened. */
+        public static Await restOfInstant(final NodeId node) {
+            return new Await(node, false, "rest of the instant", 0);
+        }
+
+        public boolean isRestOfInstant() {
+            return times == 0;
+        }
+    }
 
     /** Only in tests of applications: a {@link Crash} that the host of the node reports. */
     record Kill(NodeId node) implements Action {}
