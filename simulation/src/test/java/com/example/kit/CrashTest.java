@@ -70,8 +70,8 @@ final class CrashTest {
             connection.setAutoCommit(false);
             for (final int id : accounts) {
                 connection
-                        .createStatement()
-                        .executeUpdate("update accounts set cents = cents + " + cents + " where id = " + id);
+                        .prepareStatement("update accounts set cents = cents + " + cents + " where id = " + id)
+                        .executeUpdate();
                 Thread.sleep(1_000);
             }
             connection.commit();
@@ -87,6 +87,7 @@ final class CrashTest {
         assertThat(cents()).isEqualTo(1);
         assertThat(cluster.timeline())
                 .anyMatch(line -> line.contains("node 1    loses its JDBC connections"))
+                .anyMatch(line -> line.endsWith(": update accounts set cents = cents + 100 where id = 1"))
                 .anyMatch(line -> line.contains("node 2    JDBC commit, called at CrashTest.java:"));
     }
 

@@ -479,9 +479,15 @@ public abstract class Seams {
 
     protected abstract void onOpened(AutoCloseable handle);
 
-    protected abstract void onDatabaseCall();
+    protected abstract void onPrepare(String sql);
 
-    protected abstract void onDatabaseAnswer(boolean hasFailed);
+    protected abstract void onPrepared(Object statement);
+
+    /** {@code sql} is null unless the call has it as an argument. */
+    protected abstract void onDatabaseCall(Object target, String sql);
+
+    /** {@code failure} is null if the call has returned. */
+    protected abstract void onDatabaseAnswer(Throwable failure);
 
     public static void sendsRequest() {
         final Seams seams = current();
@@ -497,24 +503,38 @@ public abstract class Seams {
         }
     }
 
-    public static void callsDatabase() {
+    public static void prepares(final String sql) {
         final Seams seams = current();
         if (seams != null) {
-            seams.onDatabaseCall();
+            seams.onPrepare(sql);
+        }
+    }
+
+    public static void prepared(final Object statement) {
+        final Seams seams = current();
+        if (seams != null) {
+            seams.onPrepared(statement);
+        }
+    }
+
+    public static void callsDatabase(final Object target, final String sql) {
+        final Seams seams = current();
+        if (seams != null) {
+            seams.onDatabaseCall(target, sql);
         }
     }
 
     public static void databaseAnswers() {
         final Seams seams = current();
         if (seams != null) {
-            seams.onDatabaseAnswer(false);
+            seams.onDatabaseAnswer(null);
         }
     }
 
-    public static void databaseThrows() {
+    public static void databaseThrows(final Throwable failure) {
         final Seams seams = current();
         if (seams != null) {
-            seams.onDatabaseAnswer(true);
+            seams.onDatabaseAnswer(failure);
         }
     }
 

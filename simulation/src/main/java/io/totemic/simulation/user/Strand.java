@@ -47,6 +47,9 @@ final class Strand {
 
     Context inside;
 
+    /** The statement of the first of these calls; null if it has none. */
+    String sql;
+
     /** The monitor that it has let go of until its next turn. */
     volatile Object monitor;
 

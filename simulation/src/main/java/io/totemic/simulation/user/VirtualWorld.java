@@ -207,13 +207,23 @@ final class VirtualWorld extends Seams {
     }
 
     @Override
-    protected void onDatabaseCall() {
-        code.databases.onCall();
+    protected void onPrepare(final String sql) {
+        code.databases.onPrepare(sql);
     }
 
     @Override
-    protected void onDatabaseAnswer(final boolean hasFailed) {
-        if (code.databases.onAnswer(hasFailed) && !hasFailed) {
+    protected void onPrepared(final Object statement) {
+        code.databases.onPrepared(statement);
+    }
+
+    @Override
+    protected void onDatabaseCall(final Object target, final String sql) {
+        code.databases.onCall(target, sql);
+    }
+
+    @Override
+    protected void onDatabaseAnswer(final Throwable failure) {
+        if (code.databases.onAnswer(failure) && failure == null) {
             code.aim.onReturn();
         }
     }

@@ -20,8 +20,11 @@ final class DatabaseCall extends MethodVisitor {
     /** Where the handler's ranges begin and end. They leave out the returns, whose seam may throw too. */
     private final List<Label> borders = new ArrayList<>();
 
-    DatabaseCall(final MethodVisitor writer) {
+    private final boolean hasSql;
+
+    DatabaseCall(final MethodVisitor writer, final String method) {
         super(Opcodes.ASM9, writer);
+        hasSql = method.startsWith("execute") && method.contains("(Ljava/lang/String;");
     }
 
     /** Whether this method of a class with these interfaces talks to a database. */
@@ -41,6 +44,12 @@ final class DatabaseCall extends MethodVisitor {
                         && interfaces.contains("javax/sql/DataSource"));
     }
 
+    static boolean prepares(final List<String> interfaces, final String method) {
+        return (method.startsWith("prepareStatement(Ljava/lang/String;")
+                        || method.startsWith("prepareCall(Ljava/lang/String;"))
+                && interfaces.contains("java/sql/Connection");
+    }
+
     private static boolean hasStatement(final List<String> interfaces) {
         return interfaces.contains("java/sql/Statement")
                 || interfaces.contains("java/sql/PreparedStatement")
@@ -50,7 +59,13 @@ final class DatabaseCall extends MethodVisitor {
     @Override
     public void visitCode() {
         super.visitCode();
-        callSeam("callsDatabase");
+        mv.visitVarInsn(Opcodes.ALOAD, 0);
+        if (hasSql) {
+            mv.visitVarInsn(Opcodes.ALOAD, 1);
+        } else {
+            mv.visitInsn(Opcodes.ACONST_NULL);
+        }
+        callSeam("callsDatabase", "(Ljava/lang/Object;Ljava/lang/String;)V");
         addBorder();
     }
 
@@ -59,7 +74,7 @@ final class DatabaseCall extends MethodVisitor {
         final boolean isReturn = opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN;
         if (isReturn) {
             addBorder();
-            callSeam("databaseAnswers");
+            callSeam("databaseAnswers", "()V");
         }
         super.visitInsn(opcode);
         if (isReturn) {
@@ -72,7 +87,8 @@ final class DatabaseCall extends MethodVisitor {
         addBorder();
         mv.visitLabel(handler);
         mv.visitFrame(Opcodes.F_FULL, 0, null, 1, new Object[] {"java/lang/Throwable"});
-        callSeam("databaseThrows");
+        mv.visitInsn(Opcodes.DUP);
+        callSeam("databaseThrows", "(Ljava/lang/Throwable;)V");
         mv.visitInsn(Opcodes.ATHROW);
         for (int i = 0; i < borders.size(); i += 2) {
             if (borders.get(i).getOffset() < borders.get(i + 1).getOffset()) {
@@ -87,7 +103,7 @@ final class DatabaseCall extends MethodVisitor {
         mv.visitLabel(borders.getLast());
     }
 
-    private void callSeam(final String name) {
-        mv.visitMethodInsn(Opcodes.INVOKESTATIC, Hook.SEAMS, name, "()V", false);
+    private void callSeam(final String name, final String descriptor) {
+        mv.visitMethodInsn(Opcodes.INVOKESTATIC, Hook.SEAMS, name, descriptor, false);
     }
 }

@@ -38,8 +38,8 @@ record Hook(String owner, String signature, Place place, String seam, Type type,
         return new Hook(owner, signature, Place.EXIT, seam, typeOf(seam, slots.length), List.of(slots));
     }
 
-    static Hook opened(final String owner, final String signature) {
-        return new Hook(owner, signature, Place.RETURNED, "opened", typeOf("opened", 1), List.of());
+    static Hook returned(final String owner, final String signature, final String seam) {
+        return new Hook(owner, signature, Place.RETURNED, seam, typeOf(seam, 1), List.of());
     }
 
     static Hook look(final String owner, final String signature) {

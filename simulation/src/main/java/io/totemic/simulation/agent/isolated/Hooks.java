@@ -7,7 +7,7 @@ package io.totemic.simulation.agent.isolated;
 import static io.totemic.simulation.agent.isolated.Hook.entry;
 import static io.totemic.simulation.agent.isolated.Hook.exit;
 import static io.totemic.simulation.agent.isolated.Hook.look;
-import static io.totemic.simulation.agent.isolated.Hook.opened;
+import static io.totemic.simulation.agent.isolated.Hook.returned;
 
 import java.util.List;
 import java.util.Map;
@@ -70,8 +70,8 @@ final class Hooks {
                     entry("org/apache/pekko/actor/RepointableActorRef", "initialize(", "actorCreated", 0),
                     // What lies outside of the JVM.
                     entry("jdk/internal/net/http/HttpClientImpl", "send", "sendsRequest"),
-                    opened(FILE, "lock("),
-                    opened(FILE, "tryLock("),
+                    returned(FILE, "lock(", "opened"),
+                    returned(FILE, "tryLock(", "opened"),
                     // Exceptions, and who has seen them.
                     entry("java/lang/Throwable", "fillInStackTrace()", "throwable", 0),
                     exit(FUTURE + "$AltResult", "<init>(", "result", 0, 1),

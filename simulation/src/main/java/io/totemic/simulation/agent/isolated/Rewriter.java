@@ -215,11 +215,15 @@ final class Rewriter extends ClassVisitor {
                 && !name.equals("<init>")) {
             hooks.add(Hook.exit(owner, method, "returns"));
         }
+        final boolean isStatic = (access & Opcodes.ACC_STATIC) != 0;
         if (DatabaseCall.opensConnection(interfaces, method)) {
-            hooks.add(Hook.opened(owner, method));
+            hooks.add(Hook.returned(owner, method, "opened"));
+        } else if (!isStatic && DatabaseCall.prepares(interfaces, method)) {
+            hooks.add(Hook.entry(owner, method, "prepares", 1));
+            hooks.add(Hook.returned(owner, method, "prepared"));
         }
         MethodVisitor hooked = super.visitMethod(access, name, descriptor, signature, exceptions);
-        hooked = DatabaseCall.isOne(interfaces, method) ? new DatabaseCall(hooked) : hooked;
+        hooked = !isStatic && DatabaseCall.isOne(interfaces, method) ? new DatabaseCall(hooked, method) : hooked;
         hooked = hooks.isEmpty() ? hooked : new HookedMethod(hooked, descriptor, hooks);
         hooked = hasMonitorSeams ? new MonitorEntries(hooked, owner, access) : hooked;
         return owner.equals(Hooks.THREAD)
