@@ -617,7 +617,7 @@
       </properties>
     </profile>
     <!-- Writes what is published, signed, to target/release, which is laid out as a Maven repository; uploads nothing.
-         CONTRIBUTING.md has the commands. -->
+         docs/contribute/release.md has the commands. -->
     <profile>
       <id>release</id>
       <modules><module>testing</module></modules>

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>totemic-examples-new-type</artifactId>
   <name>Totemic example of a new type</name>
-  <description>A replicated counter, as CONTRIBUTING.md explains it. It is not published.</description>
+  <description>A replicated counter, as docs/contribute/recipes.md explains it. It is not published.</description>
 
   <dependencies>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-replication</artifactId></dependency>

@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /**
  * All that the rest of a node knows of one type of replicated state. Keeper, gateway, lists, page and metrics ask this
- * descriptor, and name no type themselves. It has no state, and {@link StateTypes} finds it. CONTRIBUTING.md has an
+ * descriptor, and name no type themselves. It has no state, and {@link StateTypes} finds it. The manual has an
  * example.
  */
 public interface StateType {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Five minutes of a writer that never waits and a watcher that never reads. Not in the build; see CONTRIBUTING.md. */
+/** Five minutes of a writer that never waits and a watcher that never reads. The build does not run it. */
 final class MapMemorySoak {
     private static final int SAMPLES = 30;
     private static final int SAMPLES_WITH_QUORUM = 24;

@@ -40,7 +40,7 @@ final class PublicApiTest {
         }
 
         assertThat(text)
-                .as("the public API; after an intended change write docs/api.txt again, see CONTRIBUTING.md")
+                .as("the public API; after an intended change write docs/api.txt again, see docs/contribute/checks.md")
                 .isEqualTo(Files.readString(FILE));
     }
 

@@ -41,7 +41,7 @@ import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
- * What the facade of a replicated type calls. CONTRIBUTING.md has an example. Safe from any thread. Every future
+ * What the facade of a replicated type calls. The manual has an example. Safe from any thread. Every future
  * completes on a thread that may block, and fails with {@code NotDoneException} if its call was not done.
  */
 public final class ReplicatedService<S, C, R> implements OpenState {
