@@ -186,7 +186,8 @@ public final class ReplicatedMap<K, V> extends TypedMap<K, V> implements SharedM
         return new ReplicatedMap<>(inCluster, store, services.activities(), services.prefix());
     }
 
-    /** The map of a node as an actor. Spawn one on each node, under the same name. */
+    /** The actor of a map without a handle, for tests that supervise it. Applications call {@link #open}. */
+    @InternalApi
     public static <K, V> Behavior<Command<K, V>> create(
             final TotemicNode node, final String name, final MapSettings<K, V> settings) {
         return MapEngine.of(node)
