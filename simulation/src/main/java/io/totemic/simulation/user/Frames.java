@@ -58,7 +58,12 @@ final class Frames {
     }
 
     static boolean isInOneOf(final List<String> prefixes, final String name) {
-        return prefixes.stream().anyMatch(name::startsWith);
+        for (final String prefix : prefixes) {
+            if (name.startsWith(prefix)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The classes on the stack of an exception, from the top down to where the kit has called them. */
