@@ -12,6 +12,7 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 
 final class CorosyncConfParserProperties {
 
@@ -21,6 +22,8 @@ final class CorosyncConfParserProperties {
     }
 
     @Property(tries = 2000, seed = "1")
+    @Tag("full")
+    @Tag("virtual")
     void shouldNeverThrowOnLinesThatLookLikeConfiguration(@ForAll("lines") final List<String> lines) {
         checkMessages(CorosyncConfParser.parse("f", String.join("\n", lines)));
         checkMessages(CorosyncConfParser.parse("f", Texts.cluster(2, lines.toArray(String[]::new))));

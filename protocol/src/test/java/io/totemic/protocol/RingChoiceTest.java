@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -59,6 +60,8 @@ final class RingChoiceTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5})
+    @Tag("full")
+    @Tag("virtual")
     void shouldChooseTheBestSetOfEveryGraph(final int size) {
         final List<NodeId> ranking = where(size, -1).asList();
         for (int number = 0; number < Math.powExact(3, size * (size - 1) / 2); number++) {

@@ -370,6 +370,8 @@ final class EverydayTypesTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("virtual")
     void shouldKeepTheBytesOfKeys() throws Exception {
         try (LoneNode node = new LoneNode(directory)) {
             final Totemic totemic = node.totemic();

@@ -23,6 +23,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 
 /** Additions that the replicas of a map execute. */
 final class AddTest {
@@ -39,6 +40,8 @@ final class AddTest {
     }
 
     @SimulatedTest(seeds = 4)
+    @Tag("full")
+    @Tag("virtual")
     void shouldGiveEachCallerItsOwnSumThroughACrash(final SimulatedCluster cluster) {
         cluster.keepOn(1, 2, 3).start().awaitOneRing();
         final List<SharedMap<String, Long>> maps = List.of(

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 
 /** The functions of threads that wait for one key share their writes. */
 final class BlockingCounterTest {
@@ -29,6 +30,8 @@ final class BlockingCounterTest {
     }
 
     @SimulatedTest(nodes = 3, seeds = 1)
+    @Tag("full")
+    @Tag("virtual")
     void shouldNeedFewerSyncsThanThreads(final SimulatedCluster cluster) {
         cluster.keepOn(1, 2, 3).start().awaitOneRing();
         for (final NodeId node : cluster.all()) {

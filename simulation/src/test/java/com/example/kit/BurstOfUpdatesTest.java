@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 
 final class BurstOfUpdatesTest {
 
@@ -21,6 +22,8 @@ final class BurstOfUpdatesTest {
 
     /** Together the results have 40 MB, which the map could hold. */
     @SimulatedTest(nodes = 1, seeds = 1)
+    @Tag("full")
+    @Tag("virtual")
     void shouldRefuseTheResultsBeyondTheLimitOfPendingCalls(final SimulatedCluster cluster) {
         final SharedMap<String, String> map =
                 cluster.start().awaitOneRing().coordinator(1).map("documents", String.class, String.class);

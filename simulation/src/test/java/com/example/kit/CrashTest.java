@@ -34,6 +34,7 @@ import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The end of a process releases what it holds, and what stands outside of the cluster lives on. */
@@ -117,6 +118,8 @@ final class CrashTest {
     }
 
     @SimulatedTest(nodes = 3, seeds = 2)
+    @Tag("full")
+    @Tag("virtual")
     void shouldReleaseTheRowsOfANodeThatDiesInAStatement(final SimulatedCluster cluster) throws SQLException {
         final Callable<Connection> bank = () -> DriverManager.getConnection(URL);
         cluster.start().startThread(2, "victim", totemic -> book(bank, 100, 2, 1));
@@ -128,6 +131,8 @@ final class CrashTest {
     }
 
     @SimulatedTest(nodes = 1, seeds = 1)
+    @Tag("full")
+    @Tag("virtual")
     void shouldCloseAConnectionThatItsNodeHasNotReceivedYet(final SimulatedCluster cluster) throws SQLException {
         cluster.start().startThread(1, "main", totemic -> book(() -> DriverManager.getConnection(URL), 1, 1));
         cluster.runToCall(1, 1, ofSeconds(1)).crash(1);
@@ -208,6 +213,8 @@ final class CrashTest {
     }
 
     @SimulatedTest(seeds = 1)
+    @Tag("full")
+    @Tag("virtual")
     void shouldRecoverAnEventSourcedSingletonOnTheNextNode(final SimulatedCluster cluster) {
         final AtomicInteger latest = new AtomicInteger();
         final List<Integer> hosts = new ArrayList<>();

@@ -194,6 +194,8 @@ final class ExplanationTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("virtual")
     void shouldLogNothingForSeedsThatPass() {
         final PrintStream console = System.out;
         final ByteArrayOutputStream printed = new ByteArrayOutputStream();
@@ -253,6 +255,8 @@ final class ExplanationTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("virtual")
     void shouldNameTheFirstLineThatDiffers() {
         final AtomicInteger orders = new AtomicInteger();
 

@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.totemic.simulation.kit.BlockingCode;
 import io.totemic.simulation.kit.Seeds;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Threads that wait for each other's locks fail the test, although it does not await them. */
@@ -27,6 +28,8 @@ final class LockCyclesTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("virtual")
     void shouldNameEachThreadLockAndStack() {
         assertThatThrownBy(() -> Seeds.ofNodes(3).count(1).check(cluster -> {
                     cluster.keepOn(1, 2, 3).start().awaitOneRing().startThread(1, "ab", takes("a", "b"));

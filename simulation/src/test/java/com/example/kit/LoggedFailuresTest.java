@@ -30,6 +30,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.stream.OverflowStrategy;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What Totemic or Pekko would only log or hide fails the test, unless a fault explains it or it is tolerated. */
@@ -113,6 +114,8 @@ final class LoggedFailuresTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("virtual")
     void shouldFailForTheListenerOfAClient() {
         assertThat(failureOf(cluster -> {
                     cluster.keepOn(1).client(1).startThread("main", WATCH);
@@ -136,6 +139,8 @@ final class LoggedFailuresTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("virtual")
     void shouldPassAJobThatSucceedsLaterOrDiesOfInterrupts() {
         final AtomicInteger attempts = new AtomicInteger();
         passes(cluster -> {
@@ -158,6 +163,8 @@ final class LoggedFailuresTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("virtual")
     void shouldFailForAMistakenWriteThatNobodyReads() {
         assertThat(failureOf(inThread(totemic ->
                         totemic.map("any", String.class, Object.class).put("a", UNSTORABLE))))

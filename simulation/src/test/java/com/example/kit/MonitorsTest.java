@@ -47,6 +47,8 @@ final class MonitorsTest {
     }
 
     @SimulatedTest(nodes = 1, seeds = 3)
+    @Tag("full")
+    @Tag("virtual")
     void shouldLetThreadsAndActorsTakeTurnsInAMonitor(final SimulatedCluster cluster) {
         final Account account = new Account();
         cluster.start();

@@ -12,6 +12,7 @@ import io.totemic.lock.Locks;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedCluster;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 
 /** The first lock waits only if somebody may have held it before. */
 final class NewClusterTest {
@@ -36,6 +37,8 @@ final class NewClusterTest {
     }
 
     @SimulatedTest(seeds = 8)
+    @Tag("full")
+    @Tag("virtual")
     void shouldGrantItsFirstLockAtOnce(final SimulatedCluster cluster) {
         final Duration apart = AT_ONCE.multipliedBy(cluster.seed() / 2);
         cluster.start(1).runFor(apart).start(2).runFor(apart).start(3).awaitOneRing();
@@ -63,6 +66,8 @@ final class NewClusterTest {
     }
 
     @SimulatedTest(seeds = 2)
+    @Tag("full")
+    @Tag("virtual")
     void shouldWaitIfAnEarlierTableOfThatNameHasEnded(final SimulatedCluster cluster) {
         cluster.start().awaitOneRing();
         final Locks earlier = Locks.open(cluster.totemic(1), "it");

@@ -38,6 +38,7 @@ import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.stream.javadsl.Source;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -104,6 +105,8 @@ final class OwnershipTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("full")
+    @Tag("virtual")
     void shouldStopInAPauseAndEndWithACrash(final Repetition repetition) {
         final Consumer<SimulatedCluster> test = cluster -> {
             final AtomicInteger steps = new AtomicInteger();

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.TestInstance;
@@ -234,6 +235,8 @@ final class RepetitionTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("virtual")
     void shouldGiveEachRepetitionFreshMocksFoldersAndExtensions() {
         assertThat(failureOf(WithEverything.class, Map.of("junit.jupiter.execution.parallel.enabled", "true")))
                 .contains("MoreThanAllowedActualInvocations", SHRUNK, "Inner.fails-seed-1.txt");
@@ -263,6 +266,8 @@ final class RepetitionTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("virtual")
     void shouldShowTheOriginalRunIfItsDamageFailsAllOthers() throws IOException {
         final AtomicBoolean isDamaged = new AtomicBoolean();
         final String message = failureOf(cluster -> {
@@ -293,6 +298,8 @@ final class RepetitionTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("virtual")
     void shouldNotTakeAnotherAssertionForTheSame() throws IOException {
         final String message = failureOf(cluster -> {
             final AtomicInteger starts = new AtomicInteger();

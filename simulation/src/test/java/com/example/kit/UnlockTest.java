@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 
 /** An unlock returns before the other nodes know of it, and no caller can tell. */
 @SuppressWarnings("LockNotBeforeTry") // the moment of each unlock is what is tested
@@ -146,6 +147,8 @@ final class UnlockTest {
 
     /** The budget counts all three nodes, on links like those of one host. */
     @SimulatedTest(seeds = 1)
+    @Tag("full")
+    @Tag("virtual")
     void shouldKeepTheBudgetOfAFreeLock(final SimulatedCluster cluster) {
         final int calls = 600;
         final AtomicInteger taken = new AtomicInteger();

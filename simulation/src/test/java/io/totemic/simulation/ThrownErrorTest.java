@@ -13,6 +13,7 @@ import io.totemic.simulation.schedule.Schedule;
 import io.totemic.simulation.schedule.ThrownError;
 import java.time.Duration;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -23,6 +24,8 @@ class ThrownErrorTest {
 
     @ParameterizedTest
     @EnumSource(ThrownError.class)
+    @Tag("full")
+    @Tag("virtual")
     void shouldEndTheNodeThatAnErrorIsThrownIn(final ThrownError error) {
         final Schedule.Builder schedule = Schedule.builder().start(1, 2, 3);
         for (int i = 0; i < 8; i++) {

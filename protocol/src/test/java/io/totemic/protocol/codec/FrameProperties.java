@@ -26,6 +26,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Properties of all frames, valid and random ones. */
@@ -71,6 +72,8 @@ class FrameProperties {
     record Mutation(int place, byte value) {}
 
     @Property(tries = 1500, shrinking = ShrinkingMode.BOUNDED, edgeCases = EdgeCasesMode.NONE, seed = "1")
+    @Tag("full")
+    @Tag("virtual")
     void shouldReadWhatWasWritten(@ForAll("messages") final TotemMessage message) {
         final byte[] frame = Frames.encode(message);
 
@@ -169,6 +172,8 @@ class FrameProperties {
     }
 
     @Property(tries = 8_000, shrinking = ShrinkingMode.BOUNDED, edgeCases = EdgeCasesMode.NONE, seed = "1")
+    @Tag("full")
+    @Tag("virtual")
     void shouldSurviveMutations(
             @ForAll("messages") final TotemMessage message, @ForAll("mutations") final List<Mutation> mutations) {
         final byte[] frame = Frames.encode(message);

@@ -12,6 +12,7 @@ import io.totemic.protocol.QuorumStatus;
 import io.totemic.simulation.NodeView;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +22,8 @@ final class DeviceFaultsTest {
 
     @ParameterizedTest
     @CsvSource({"2, votes, 1", "4, votes, 1", "3, timeout, 10000"})
+    @Tag("full")
+    @Tag("virtual")
     void shouldNeverHaveTwoQuorateParts(final int nodes, final String key, final String value) {
         check(Seeds.ofNodes(nodes)
                 .totem("quorum.device." + key, value)

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A multicast whose future completes normally was sent. */
@@ -54,6 +55,8 @@ final class MulticastBurstTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("virtual")
     void shouldSendABurstInItsOrderBeforeItLeaves() {
         Subject.NODE.check((cluster, node) -> {
             final ByteGroup group = sender(cluster);
@@ -70,6 +73,8 @@ final class MulticastBurstTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("virtual")
     void shouldFailExactlyThoseThatItDoesNotSend() {
         Subject.NODE.check((cluster, node) -> {
             final List<CompletableFuture<SendResult>> sent = burst(sender(cluster), 4_000);
@@ -86,6 +91,8 @@ final class MulticastBurstTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("virtual")
     void shouldSendABurstBeforeItsNodeCloses() {
         Subject.NODE.check((cluster, node) -> {
             burst(sender(cluster), 1_000);

@@ -15,6 +15,7 @@ import io.totemic.replicated.Place;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -25,6 +26,8 @@ final class PendingWritesAtCloseTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("full")
+    @Tag("virtual")
     void shouldWaitForWritesThatMakeProgress(final Subject kind) {
         kind.check((cluster, subject) -> {
             final WorkQueue<String> mails = subject.queue("mails", String.class);

@@ -38,6 +38,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 
 /** A name means one thing, whichever call it enters by. */
 final class PrefixTest {
@@ -143,6 +144,8 @@ final class PrefixTest {
     }
 
     @SimulatedTest(seeds = 1)
+    @Tag("full")
+    @Tag("virtual")
     void shouldSweepTheFencesOfLocksInAnyTable(final SimulatedCluster cluster) {
         final var tables = cluster.usePrefix(SHOP)
                 .openOnEach(node -> List.of(Locks.open(node, "orders"), Locks.open(node, LockEngine.DEFAULT_TABLE)));

@@ -27,6 +27,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.stream.Materializer;
 import org.apache.pekko.stream.javadsl.Sink;
+import org.junit.jupiter.api.Tag;
 
 /** votequorum on whole nodes, as users and operators see it. */
 final class QuorumTest {
@@ -154,6 +155,8 @@ final class QuorumTest {
      * paused.
      */
     @SimulatedTest(nodes = 3, seeds = 20)
+    @Tag("full")
+    @Tag("virtual")
     void shouldLoseTheLeaseBeforeOthersHaveIt(final SimulatedCluster cluster) {
         cluster.start().awaitOneRing();
         final var lease = cluster.await(quorum(cluster, 1).lease(), LONG);

@@ -12,6 +12,7 @@ import io.totemic.simulation.NodeView;
 import java.time.Duration;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -29,6 +30,8 @@ final class RedundantLinksTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"passive", "active"})
+    @Tag("full")
+    @Tag("virtual")
     void shouldKeepTheRingUntilBothLinksAreCut(final String mode) {
         seeds(mode).check(cluster -> {
             final NodeSet all =

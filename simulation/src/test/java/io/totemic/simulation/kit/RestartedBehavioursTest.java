@@ -25,6 +25,7 @@ import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.TypedActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -77,6 +78,8 @@ final class RestartedBehavioursTest {
 
     @ParameterizedTest
     @MethodSource(STRATEGIES)
+    @Tag("full")
+    @Tag("virtual")
     void shouldKeepTheEntriesAndWatchersOfAMap(final SupervisorStrategy strategy) {
         THREE.check(cluster -> {
             final var actors = cluster.spawnOnEach(
@@ -101,6 +104,8 @@ final class RestartedBehavioursTest {
 
     @ParameterizedTest
     @MethodSource(STRATEGIES)
+    @Tag("full")
+    @Tag("virtual")
     void shouldKeepTheViewsAndSubscribersOfMembers(final SupervisorStrategy strategy) {
         THREE.check(cluster -> {
             final var actors =
@@ -122,6 +127,8 @@ final class RestartedBehavioursTest {
 
     @ParameterizedTest
     @MethodSource(STRATEGIES)
+    @Tag("full")
+    @Tag("virtual")
     void shouldGrantLocksAfterAFailureOfTheirTable(final SupervisorStrategy strategy) {
         THREE.check(cluster -> {
             final var tables =
@@ -140,6 +147,8 @@ final class RestartedBehavioursTest {
 
     @ParameterizedTest
     @MethodSource(STRATEGIES)
+    @Tag("full")
+    @Tag("virtual")
     void shouldRunOneInstanceOfASingleton(final SupervisorStrategy strategy) {
         THREE.check(cluster -> {
             final AtomicInteger running = new AtomicInteger();
@@ -165,6 +174,8 @@ final class RestartedBehavioursTest {
 
     @ParameterizedTest
     @MethodSource(STRATEGIES)
+    @Tag("full")
+    @Tag("virtual")
     void shouldLeaveNoInstanceWithoutItsSupervision(final SupervisorStrategy strategy) {
         THREE.check(cluster -> {
             final AtomicInteger running = new AtomicInteger();
@@ -188,6 +199,8 @@ final class RestartedBehavioursTest {
     }
 
     @SimulatedTest(nodes = 3, seeds = 3)
+    @Tag("full")
+    @Tag("virtual")
     void shouldKeepTheMapIfEachNodeIsKilledAsSoonAsTheLastServes(final SimulatedCluster cluster) {
         final PerNode<ReplicatedMap.Command<String, String>> maps = cluster.spawnOnEach(
                 "map", node -> ReplicatedMap.create(node, "texts", MapSettings.ofInMemory(String.class, String.class)));

@@ -36,6 +36,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.stream.RestartSettings;
 import org.apache.pekko.stream.javadsl.RestartSource;
 import org.apache.pekko.stream.javadsl.Source;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -203,6 +204,8 @@ final class RestartedListenersTest {
 
     @ParameterizedTest
     @MethodSource("restarts")
+    @Tag("full")
+    @Tag("virtual")
     void shouldTellARestartedActorWhereItStandsAndEachChangeOnce(final SupervisorStrategy strategy) {
         THREE.check(cluster -> {
             final var maps = cluster.openOnEach(

@@ -14,6 +14,7 @@ import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.schedule.FaultProfile;
 import io.totemic.simulation.schedule.LinkConditions;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 
 /** What a test can do to a cluster, and what it can observe. */
 final class SimulatedClusterTest {
@@ -21,6 +22,8 @@ final class SimulatedClusterTest {
     private static final Duration LONG = Duration.ofSeconds(15);
 
     @SimulatedTest(nodes = 5, seeds = 10)
+    @Tag("full")
+    @Tag("virtual")
     void shouldHaveQuorumOnOneSideOnlyWhenPartitioned(final SimulatedCluster cluster) {
         cluster.start().awaitOneRing().expectQuorate(1, 2, 3, 4, 5);
 
@@ -39,6 +42,8 @@ final class SimulatedClusterTest {
      * without node 3.
      */
     @SimulatedTest(nodes = 3)
+    @Tag("full")
+    @Tag("virtual")
     void shouldTakeBackAtOnceWhoWasLostTooOftenWhenItIsNeeded(final SimulatedCluster cluster) {
         cluster.start().awaitOneRing();
         // Each loss doubles the quarantine. At the end more than 3 s of 19 s are left.
@@ -74,6 +79,8 @@ final class SimulatedClusterTest {
     }
 
     @SimulatedTest(nodes = 3, seeds = 5)
+    @Tag("full")
+    @Tag("virtual")
     void shouldLoseWhoIsPausedOrNotHeard(final SimulatedCluster cluster) {
         cluster.start().awaitOneRing();
 
@@ -89,6 +96,8 @@ final class SimulatedClusterTest {
     }
 
     @SimulatedTest(nodes = 5, seeds = 5)
+    @Tag("full")
+    @Tag("virtual")
     void shouldBeOneRingAfterFaults(final SimulatedCluster cluster) {
         cluster.start()
                 .injectFaults(FaultProfile.DEFAULT, Duration.ofSeconds(10))

@@ -18,6 +18,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 
 /** Supervised actors on simulated nodes, in virtual time. */
 final class SupervisedActorTest {
@@ -68,6 +69,8 @@ final class SupervisedActorTest {
     }
 
     @SimulatedTest(nodes = 3, seeds = 20)
+    @Tag("full")
+    @Tag("virtual")
     void shouldRunOnlyWhereThereIsQuorum(final SimulatedCluster cluster) {
         cluster.spawnOnEach(
                 "worker",

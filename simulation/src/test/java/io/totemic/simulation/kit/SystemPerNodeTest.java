@@ -23,6 +23,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 
 /** Application code that knows only its actor system, as in production. */
 final class SystemPerNodeTest {
@@ -85,6 +86,8 @@ final class SystemPerNodeTest {
     }
 
     @SimulatedTest(nodes = 3, seeds = 3, systemPerNode = true)
+    @Tag("full")
+    @Tag("virtual")
     void shouldFindTheNodeOfTheSystem(final SimulatedCluster cluster) {
         final Probe<String> probe = cluster.probe(String.class);
         final PerNode<Object> applications = cluster.spawnOnEach("application", node -> application(probe.ref()));

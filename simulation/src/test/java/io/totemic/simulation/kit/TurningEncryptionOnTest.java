@@ -18,6 +18,7 @@ import io.totemic.simulation.schedule.Action;
 import io.totemic.simulation.schedule.LinkConditions;
 import io.totemic.spi.NodeServices;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 
 /** A cluster without encryption gets it by a reload, while nodes are down, crash or are cut off. */
 final class TurningEncryptionOnTest {
@@ -76,6 +77,8 @@ final class TurningEncryptionOnTest {
     }
 
     @SimulatedTest(nodes = 3, seeds = 1)
+    @Tag("full")
+    @Tag("virtual")
     void shouldKeepTheRingOnARoughNetwork(final SimulatedCluster cluster) {
         cluster.allowEncryption().start().awaitOneRing().degrade(cluster.all(), cluster.all(), LinkConditions.ROUGH);
         sendAlways(cluster);
@@ -127,6 +130,8 @@ final class TurningEncryptionOnTest {
     }
 
     @SimulatedTest(nodes = 4, seeds = 6)
+    @Tag("full")
+    @Tag("virtual")
     void shouldEndInOneRingThatEncryptsWhateverBreaksInTheMiddle(final SimulatedCluster cluster) {
         cluster.allowEncryption().start().awaitOneRing().writeEncryption(cluster.all());
         reload(cluster);

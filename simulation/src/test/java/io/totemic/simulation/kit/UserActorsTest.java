@@ -25,6 +25,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Actors of a test on simulated nodes. */
@@ -106,6 +107,8 @@ final class UserActorsTest {
     }
 
     @SimulatedTest(nodes = 3, seeds = 5)
+    @Tag("full")
+    @Tag("virtual")
     void shouldSpawnAgainWhenANodeStartsAgain(final SimulatedCluster cluster) {
         final Probe<String> probe = cluster.probe(String.class);
         cluster.start().awaitOneRing();
@@ -264,6 +267,8 @@ final class UserActorsTest {
     }
 
     @SimulatedTest(nodes = 3, seeds = 10)
+    @Tag("full")
+    @Tag("virtual")
     void shouldOutliveFaults(final SimulatedCluster cluster) {
         final Probe<String> probe = cluster.probe(String.class);
         final PerNode<Object> speakers = cluster.spawnOnEach("speaker", node -> speaker(node, probe.ref()));

@@ -29,6 +29,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -47,6 +48,8 @@ final class WritesOfHandlersTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("full")
+    @Tag("virtual")
     void shouldRunAJobAgainUntilTheWriteThatItsHandlerHasDroppedIsMade(final Subject kind) {
         kind.check((cluster, subject) -> {
             final SharedMap<String, String> paid = smallMap(cluster, subject);
@@ -93,6 +96,8 @@ final class WritesOfHandlersTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("full")
+    @Tag("virtual")
     void shouldLeaveAFailedWriteToAHandlerThatReadsIt(final Subject kind) {
         final Map<String, Consumer<CompletionStage<Place>>> readers = Map.of(
                 "exceptionally", write -> write.thenRun(() -> {}).exceptionally(failure -> null),
@@ -123,6 +128,8 @@ final class WritesOfHandlersTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("full")
+    @Tag("virtual")
     void shouldDeliverAnEventAgainBeforeAnyLaterOne(final Subject kind) {
         kind.check((cluster, subject) -> {
             cluster.tolerate(DoNotRetryException.class).tolerate(IllegalStateException.class);
@@ -157,6 +164,8 @@ final class WritesOfHandlersTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("full")
+    @Tag("virtual")
     void shouldDeliverAnEventAgainWhoseWriteHasFailed(final Subject kind) {
         kind.check((cluster, subject) -> {
             cluster.tolerate(NotDoneException.class);
@@ -177,6 +186,8 @@ final class WritesOfHandlersTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("full")
+    @Tag("virtual")
     void shouldMakeAGapOfAnEventThatTheRetentionOvertakes(final Subject kind) {
         kind.check((cluster, subject) -> {
             cluster.tolerate(IllegalStateException.class);

@@ -12,6 +12,7 @@ import io.totemic.protocol.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,6 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class ScenarioTextTest {
 
     @Test
+    @Tag("full")
+    @Tag("virtual")
     void shouldReadWhatItWrites() {
         for (long seed = 1; seed <= 300; seed++) {
             final Scenario scenario = FaultProfile.DEFAULT.scenario(seed, 1 + (int) (seed % 9), 20_000_000_000L);

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -34,6 +35,8 @@ final class LeadersWorkTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("full")
+    @Tag("virtual")
     void shouldEndTheWorkOfATermBeforeTheNextBeginsWithAGreaterToken(final Party.Kind kind) {
         Party.THREE_NODES.check(cluster -> {
             kind.start(cluster);
@@ -68,6 +71,8 @@ final class LeadersWorkTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("full")
+    @Tag("virtual")
     void shouldPassTheOfficeOnWhenItsWorkReturns(final Party.Kind kind) {
         Party.THREE_NODES.check(cluster -> {
             kind.start(cluster);
@@ -84,6 +89,8 @@ final class LeadersWorkTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"leave", "kill", "crash"})
+    @Tag("full")
+    @Tag("virtual")
     void shouldLeadWithoutABreakWhileAnotherNodeRestarts(final String how) {
         Party.THREE_NODES.check(cluster -> {
             Party.Kind.NODE.start(cluster);
@@ -110,6 +117,8 @@ final class LeadersWorkTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("full")
+    @Tag("virtual")
     void shouldRefuseTheWritesOfAFormerLeaderUntilItAsksAgain(final Party.Kind kind) {
         Party.THREE_NODES.check(cluster -> {
             kind.start(cluster);
@@ -198,6 +207,8 @@ final class LeadersWorkTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("virtual")
     void shouldGiveNoNumberTwiceThroughCuts() {
         Party.THREE_NODES.check(cluster -> {
             final List<Long> given = new ArrayList<>();

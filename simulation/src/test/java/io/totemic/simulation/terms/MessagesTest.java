@@ -107,6 +107,8 @@ final class MessagesTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("virtual")
     void shouldTellTheSenderWhatIsKnownOfAMessageThatIsGivenUp() {
         Party.THREE_NODES.check(cluster -> {
             cluster.start().awaitOneRing();

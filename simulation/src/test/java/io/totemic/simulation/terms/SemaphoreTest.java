@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -27,6 +28,8 @@ final class SemaphoreTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("full")
+    @Tag("virtual")
     void shouldUseAllPermitsAndNoMoreAndServeEveryCaller(final Party.Kind kind) {
         Party.THREE_NODES.check(cluster -> {
             kind.start(cluster);
@@ -57,6 +60,8 @@ final class SemaphoreTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("full")
+    @Tag("virtual")
     void shouldFindEachFreePermitAndKeepNoneForACallerThatHasGivenUp(final Party.Kind kind) {
         Party.THREE_NODES.check(cluster -> {
             kind.start(cluster);

@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random commands, in which replicas that load a snapshot must stay equal to one that does not. */
@@ -45,6 +46,8 @@ final class QueueStateTest {
 
     /** Logs are replayed by later builds, so the checksum pins the rules together with the bytes. */
     @Test
+    @Tag("full")
+    @Tag("virtual")
     void shouldKeepItsInvariantsAndItsStoredForm() {
         final Random random = new Random(61);
         final CRC32 checksum = new CRC32();
@@ -82,6 +85,8 @@ final class QueueStateTest {
 
     /** The same for the second edition, from which some rounds go back to the first. */
     @Test
+    @Tag("full")
+    @Tag("virtual")
     void shouldKeepTheSecondEditionForStoredLogs() {
         final Random random = new Random(88);
         final CRC32 checksum = new CRC32();
@@ -124,6 +129,8 @@ final class QueueStateTest {
 
     /** The same for the third edition, from which some rounds go back to the second. */
     @Test
+    @Tag("full")
+    @Tag("virtual")
     void shouldKeepTheThirdEditionAndGoBackAsStoredLogsDo() {
         final Random random = new Random(6);
         final CRC32 checksum = new CRC32();

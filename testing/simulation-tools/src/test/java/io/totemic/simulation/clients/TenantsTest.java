@@ -92,6 +92,8 @@ final class TenantsTest {
     }
 
     @SimulatedTest(seeds = 1)
+    @Tag("full")
+    @Tag("virtual")
     void shouldKeepSessionsForOthersButNotWithoutBound(final SimulatedCluster given) {
         start(given);
         final IntFunction<Call> open = any -> new SessionCall.OpenSession(null, null, null);
@@ -117,6 +119,8 @@ final class TenantsTest {
     }
 
     @SimulatedTest(seeds = 1)
+    @Tag("full")
+    @Tag("virtual")
     void shouldKeepWatchesAndSlotsForOthers(final SimulatedCluster given) {
         start(given);
         final EncodedKey key = EncodedKey.exactly(Bytes.of(new byte[624]));
@@ -133,6 +137,8 @@ final class TenantsTest {
     }
 
     @SimulatedTest(seeds = 1)
+    @Tag("full")
+    @Tag("virtual")
     void shouldKeepLocksForOthers(final SimulatedCluster given) {
         start(given);
         for (final Rights each : List.of(GREEDY, MODEST)) {
@@ -166,6 +172,8 @@ final class TenantsTest {
     }
 
     @SimulatedTest(seeds = 1)
+    @Tag("full")
+    @Tag("virtual")
     void shouldAnswerOthersWhileOneHasTooManyCallsPending(final SimulatedCluster given) {
         start(given);
         call(MODEST, new MapCall.Count("modest/a", true, null, null));
@@ -179,6 +187,8 @@ final class TenantsTest {
     }
 
     @SimulatedTest(seeds = 1)
+    @Tag("full")
+    @Tag("virtual")
     void shouldShowASlowReaderOneMomentWhileOthersLeaveTheirScans(final SimulatedCluster given) {
         start(given);
         final int entries = 12;

@@ -86,6 +86,8 @@ final class CutOffPacemakerTest {
             nodes = 3,
             seeds = 5,
             totem = {TOKEN, SILENCE})
+    @Tag("full")
+    @Tag("virtual")
     void shouldTellTheNodeThatIsCutOffFirst(final SimulatedCluster given) {
         start(given);
         cluster.partition(nodes(1, 2), nodes(3));
@@ -96,6 +98,8 @@ final class CutOffPacemakerTest {
             nodes = 5,
             seeds = 3,
             totem = {TOKEN, SILENCE})
+    @Tag("full")
+    @Tag("virtual")
     void shouldTellAMinorityFirst(final SimulatedCluster given) {
         start(given);
         cluster.partition(nodes(1, 2), nodes(3, 4, 5));
@@ -116,6 +120,8 @@ final class CutOffPacemakerTest {
             nodes = 3,
             seeds = 3,
             totem = {TOKEN, SILENCE})
+    @Tag("full")
+    @Tag("virtual")
     void shouldTellTheEndOfABrokenLinkFirst(final SimulatedCluster given) {
         start(given);
         cluster.cut(nodes(3), nodes(1)).cut(nodes(1), nodes(3));
@@ -141,6 +147,8 @@ final class CutOffPacemakerTest {
             nodes = 3,
             seeds = 3,
             totem = {TOKEN, SILENCE})
+    @Tag("full")
+    @Tag("virtual")
     void shouldKeepQuorumThroughAPauseAndABlip(final SimulatedCluster given) {
         start(given);
         cluster.pause(3, Duration.ofMillis(850)).runFor(A_WHILE);

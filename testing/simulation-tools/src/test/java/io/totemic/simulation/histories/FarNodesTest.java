@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 
 /** Rare calls to a durable map, while some nodes are 40 ms away. */
 @SuppressWarnings("FutureReturnValueIgnored") // the callbacks only repeat a call
@@ -69,6 +70,8 @@ final class FarNodesTest {
     @SimulatedTest(
             seeds = 2,
             totem = {"token: 3000", "totemic.silence: 900"})
+    @Tag("full")
+    @Tag("virtual")
     void shouldTakeOneRoundTripIfAllAreFarApart(final SimulatedCluster simulated) {
         open(simulated, FAR);
 
@@ -79,6 +82,8 @@ final class FarNodesTest {
             nodes = 5,
             seeds = 1,
             totem = {"token: 3000", "totemic.silence: 900"})
+    @Tag("full")
+    @Tag("virtual")
     void shouldTakeAtMostTwoRoundTripsOnFiveNodes(final SimulatedCluster simulated) {
         open(simulated, FAR);
 
@@ -86,6 +91,8 @@ final class FarNodesTest {
     }
 
     @SimulatedTest(seeds = 2, totem = "token: 3000")
+    @Tag("full")
+    @Tag("virtual")
     void shouldNotWaitForAFarNodeHoweverLongThePause(final SimulatedCluster simulated) {
         open(simulated, NEAR);
 
@@ -95,6 +102,8 @@ final class FarNodesTest {
     @SimulatedTest(
             seeds = 3,
             totem = {"token: 3000", "totemic.silence: 900"})
+    @Tag("full")
+    @Tag("virtual")
     void shouldNotWaitForAFarNodeThatWritesAllTheTime(final SimulatedCluster simulated) {
         open(simulated, NEAR);
         writeOn(3);
@@ -112,6 +121,8 @@ final class FarNodesTest {
     }
 
     @SimulatedTest(seeds = 1, totem = "token: 3000")
+    @Tag("full")
+    @Tag("virtual")
     void shouldSendNoMoreWhileIdleThanARingWithoutASequencer(final SimulatedCluster simulated) {
         cluster = simulated;
         final long without = idleFrames(cluster.start().awaitOneRing());

@@ -89,6 +89,8 @@ final class FirstLockTest {
     }
 
     @SimulatedTest(nodes = 3, seeds = 1)
+    @Tag("full")
+    @Tag("virtual")
     void shouldWaitForAllOnlyOnceAndSayForWhom(final SimulatedCluster given) {
         prepare(given);
         start(3, 1, 2);
@@ -104,6 +106,8 @@ final class FirstLockTest {
     }
 
     @SimulatedTest(nodes = 3, seeds = 1)
+    @Tag("full")
+    @Tag("virtual")
     void shouldBeginWhenAnOperatorCancelsTheWait(final SimulatedCluster given) {
         prepare(given);
         start(3, 1, 2);
@@ -116,6 +120,8 @@ final class FirstLockTest {
     }
 
     @SimulatedTest(nodes = 3, seeds = 1)
+    @Tag("full")
+    @Tag("virtual")
     void shouldBeginWhenAnOperatorGivesUpTheAbsentNode(final SimulatedCluster given) {
         prepare(given);
         start(3, 1, 2);
@@ -126,6 +132,8 @@ final class FirstLockTest {
     }
 
     @SimulatedTest(nodes = 3, seeds = 1)
+    @Tag("full")
+    @Tag("virtual")
     void shouldLetClientsWaitToo(final SimulatedCluster given) {
         final SimulatedClient client =
                 given.keepOn(1, 2, 3).start(1, 2).runFor(A_WHILE).client(1, 2);
@@ -152,12 +160,16 @@ final class FirstLockTest {
     }
 
     @SimulatedTest(nodes = 3, seeds = 1)
+    @Tag("full")
+    @Tag("virtual")
     void shouldGrowFromOneNodeByADeploy(final SimulatedCluster given) {
         grow(given, 1, 3);
     }
 
     /** The first old node that restarts meets a majority of added ones, while the other two still serve. */
     @SimulatedTest(nodes = 7, seeds = 1)
+    @Tag("full")
+    @Tag("virtual")
     void shouldGrowFromThreeNodesByADeploy(final SimulatedCluster given) {
         grow(given, 3, 7);
     }

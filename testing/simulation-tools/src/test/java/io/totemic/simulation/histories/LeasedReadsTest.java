@@ -31,6 +31,8 @@ final class LeasedReadsTest {
     private SimulatedCluster cluster;
 
     @SimulatedTest(seeds = 6)
+    @Tag("full")
+    @Tag("virtual")
     void shouldBeLinearizableUnderFaults(final SimulatedCluster simulated) {
         final LeasedReadHistory history = new LeasedReadHistory(simulated);
 
@@ -91,6 +93,8 @@ final class LeasedReadsTest {
     }
 
     @SimulatedTest(seeds = 4)
+    @Tag("full")
+    @Tag("virtual")
     void shouldNotLetAnUpdateOvertakeAWrite(final SimulatedCluster simulated) {
         final ReplicatedMap<String, Long> map = open(simulated, node -> LEASED);
 

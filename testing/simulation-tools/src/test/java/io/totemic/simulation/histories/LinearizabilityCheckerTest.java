@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.totemic.simulation.histories.MapMachine.Change;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class LinearizabilityCheckerTest {
@@ -60,6 +61,8 @@ final class LinearizabilityCheckerTest {
 
     /** Without pruning, the search tries each of the spare calls before each needed one, and gives up. */
     @Test
+    @Tag("full")
+    @Tag("virtual")
     void shouldTryAnUnansweredCallOnlyWhereAnAnswerNeedsIt() {
         for (int value = 101; value <= 150; value++) {
             history.add(Operation.unanswered("client " + value, 0, new Change(0, PUT, 0, value)));

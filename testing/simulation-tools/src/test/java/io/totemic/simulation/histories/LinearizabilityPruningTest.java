@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The checker leaves out most orders. On short random histories, it must agree with a search that tries them all. */
@@ -19,6 +20,8 @@ final class LinearizabilityPruningTest {
     private static final int OPERATIONS = 8;
 
     @Test
+    @Tag("full")
+    @Tag("virtual")
     void shouldAgreeWithASearchThatTriesAllOrders() {
         int correct = 0;
         for (int seed = 0; seed < HISTORIES; seed++) {

@@ -23,6 +23,8 @@ final class ManyNodesHistoryTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("virtual")
     void shouldGetOverCutsAndRestartsOnEightNodes() {
         assertThat(violationsOn(8)).isEmpty();
     }
@@ -34,6 +36,8 @@ final class ManyNodesHistoryTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("virtual")
     void shouldNoticeAWatchedNodeThatIsCutOff() {
         Seeds.ofNodes(3).count(1).check(cluster -> {
             final DeliveryWatch watch = new DeliveryWatch(cluster);

@@ -23,6 +23,7 @@ import io.totemic.simulation.kit.SimulatedCluster;
 import java.time.Duration;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 
 /** Replicas are restarted while their nodes keep running. */
 final class RestartedReplicaTest {
@@ -31,6 +32,8 @@ final class RestartedReplicaTest {
 
     /** Its old member stayed in the group, and the replicas of all nodes waited for its report for ever. */
     @SimulatedTest(nodes = 3, seeds = 6)
+    @Tag("full")
+    @Tag("virtual")
     void shouldServeAgain(final SimulatedCluster cluster) {
         final PerNode<Command<Long, Long, Long>> replicas = cluster.spawnOnEach("sum", node -> {
             final ReplicationSettings<Long, Long> inMemory =
@@ -60,6 +63,8 @@ final class RestartedReplicaTest {
 
     /** Otherwise the longer log of node 1 would replace what the other two have answered on the same ring. */
     @SimulatedTest(nodes = 3, seeds = 2)
+    @Tag("full")
+    @Tag("virtual")
     void shouldContinueOnlyOnAnotherRingWithoutAReplicaThatMayHaveStoredMore(final SimulatedCluster cluster) {
         final DurableHistory history = new DurableHistory(cluster);
         final PerNode<DurableClient.Order> clients =

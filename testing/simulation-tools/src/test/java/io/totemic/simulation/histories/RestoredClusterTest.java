@@ -31,6 +31,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes that start on files as {@code totemic data restore} writes them. */
@@ -122,6 +123,8 @@ final class RestoredClusterTest {
     }
 
     @SimulatedTest(seeds = 3)
+    @Tag("full")
+    @Tag("virtual")
     void shouldBeginALaterLifeWhenAllAreThereWithoutATransfer(final SimulatedCluster simulated) throws IOException {
         runOldCluster(simulated);
         restore(monday, monday, monday);
@@ -141,6 +144,8 @@ final class RestoredClusterTest {
     }
 
     @SimulatedTest(seeds = 3)
+    @Tag("full")
+    @Tag("virtual")
     void shouldRefuseDifferentBackupsUntilToldToTakeTheLatest(final SimulatedCluster simulated) throws IOException {
         runOldCluster(simulated);
         restore(monday, tuesday, monday);
@@ -158,6 +163,8 @@ final class RestoredClusterTest {
     }
 
     @SimulatedTest(seeds = 2)
+    @Tag("full")
+    @Tag("virtual")
     void shouldPassABackupOnToEmptyNodes(final SimulatedCluster simulated) throws IOException {
         runOldCluster(simulated);
         restore(null, tuesday, null);
@@ -166,6 +173,8 @@ final class RestoredClusterTest {
     }
 
     @SimulatedTest(seeds = 2)
+    @Tag("full")
+    @Tag("virtual")
     void shouldBeginWithoutANodeIfTold(final SimulatedCluster simulated) throws IOException {
         runOldCluster(simulated);
         restore(tuesday, tuesday, monday);
@@ -177,6 +186,8 @@ final class RestoredClusterTest {
     }
 
     @SimulatedTest(seeds = 2)
+    @Tag("full")
+    @Tag("virtual")
     void shouldFailARestoreBesideAStateOfTheSameName(final SimulatedCluster simulated) throws IOException {
         runOldCluster(simulated);
         restore(monday);
@@ -193,6 +204,8 @@ final class RestoredClusterTest {
     }
 
     @SimulatedTest(seeds = 5)
+    @Tag("full")
+    @Tag("virtual")
     void shouldSurviveTheCrashOfANodeWhileItBegins(final SimulatedCluster simulated) throws IOException {
         runOldCluster(simulated);
         restore(tuesday, tuesday, tuesday);

@@ -27,6 +27,7 @@ import io.totemic.spi.ReplicaRegistry;
 import java.io.IOException;
 import java.time.Duration;
 import org.agrona.LangUtil;
+import org.junit.jupiter.api.Tag;
 
 /** A node that has missed a few writes of a large map receives only those. */
 final class ReturningNodeTest {
@@ -40,6 +41,8 @@ final class ReturningNodeTest {
     private PerNode<ReplicatedMap.Command<String, byte[]>> maps;
 
     @SimulatedTest(seeds = 2)
+    @Tag("full")
+    @Tag("virtual")
     void shouldSendTheTailToAWriterThatWasCutOff(final SimulatedCluster simulated) {
         open(simulated, IN_MEMORY);
         // On slow links some of its writes are always under way.
@@ -62,6 +65,8 @@ final class ReturningNodeTest {
     }
 
     @SimulatedTest(seeds = 2)
+    @Tag("full")
+    @Tag("virtual")
     void shouldSendTheTailToADurableNodeThatRestarts(final SimulatedCluster simulated) {
         open(simulated, IN_MEMORY.durable());
         cluster.crash(3);
@@ -73,6 +78,8 @@ final class ReturningNodeTest {
     }
 
     @SimulatedTest(seeds = 2)
+    @Tag("full")
+    @Tag("virtual")
     void shouldSendTheTailFromTheFileAfterABlackout(final SimulatedCluster simulated) {
         open(simulated, IN_MEMORY.durable());
         cluster.crash(3);
@@ -84,6 +91,8 @@ final class ReturningNodeTest {
     }
 
     @SimulatedTest(seeds = 2)
+    @Tag("full")
+    @Tag("virtual")
     void shouldStoreWhatItHasReplayed(final SimulatedCluster simulated) {
         open(simulated, IN_MEMORY.durable());
         cluster.partition(SimulatedCluster.nodes(1, 2)).awaitRing(A_WHILE, 1, 2);
@@ -106,6 +115,8 @@ final class ReturningNodeTest {
     }
 
     @SimulatedTest(seeds = 2)
+    @Tag("full")
+    @Tag("virtual")
     void shouldCatchUpAlthoughWritersOutrunTheFirstTransfer(final SimulatedCluster simulated) {
         final byte[] state = new byte[50 * VALUE_BYTES];
         final ReplicationSettings<byte[], byte[]> settings = new ReplicationSettings<>(

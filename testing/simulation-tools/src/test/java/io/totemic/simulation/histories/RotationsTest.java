@@ -25,6 +25,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.IntToLongFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 
 /**
  * What calls cost without a sequencer, in hops of the token, three to a rotation, on links so slow that nothing else
@@ -39,6 +40,8 @@ final class RotationsTest {
     private SimulatedCluster cluster;
 
     @SimulatedTest(seeds = 2)
+    @Tag("full")
+    @Tag("virtual")
     void shouldAnswerWritesAndReadsOneRotationAfterTheTokenCame(final SimulatedCluster simulated) {
         final PerNode<ReplicatedMap.Command<String, String>> maps = simulated.spawnOnEach(
                 "map", node -> ReplicatedMap.create(node, "it", MapSettings.ofInMemory(String.class, String.class)));
@@ -51,6 +54,8 @@ final class RotationsTest {
     }
 
     @SimulatedTest(seeds = 2)
+    @Tag("full")
+    @Tag("virtual")
     void shouldHandALockOverInOneRotationAndTheWayToTheNextHolder(final SimulatedCluster simulated) {
         final PerNode<LockTable.Command> tables = simulated.spawnOnEach("table", node -> LockTable.create(node, "it"));
         start(simulated);
@@ -61,6 +66,8 @@ final class RotationsTest {
     }
 
     @SimulatedTest(seeds = 2)
+    @Tag("full")
+    @Tag("virtual")
     void shouldAnswerALoneWriterOnceInEachRotation(final SimulatedCluster simulated) {
         final PerNode<ReplicatedMap.Command<String, String>> maps = simulated.spawnOnEach(
                 "map", node -> ReplicatedMap.create(node, "it", MapSettings.ofInMemory(String.class, String.class)));

@@ -21,6 +21,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 
 /** What the writes to a busy map cost, on links so slow that only hops count. Node 1 begins, and is the sequencer. */
 @SuppressWarnings("FutureReturnValueIgnored") // the callbacks only record
@@ -36,26 +37,36 @@ final class SequencerHopsTest {
     private boolean isWriting;
 
     @SimulatedTest(seeds = 2)
+    @Tag("full")
+    @Tag("virtual")
     void shouldTakeThreeHopsUntilAllHaveAWrite(final SimulatedCluster simulated) {
         assertThat(hopsOfAll(simulated, PLAIN)).containsExactly(2L, 3L, 3L);
     }
 
     @SimulatedTest(nodes = 5, seeds = 1)
+    @Tag("full")
+    @Tag("virtual")
     void shouldTakeNoMoreHopsOnMoreNodes(final SimulatedCluster simulated) {
         assertThat(hopsOfAll(simulated, PLAIN)).containsExactly(2L, 3L, 3L, 3L, 3L);
     }
 
     @SimulatedTest(seeds = 2)
+    @Tag("full")
+    @Tag("virtual")
     void shouldTakeTwoHopsUntilAMajorityHasAWrite(final SimulatedCluster simulated) {
         assertThat(hopsOfAll(simulated, PLAIN.withMajorityConfirmation())).containsExactly(2L, 2L, 2L);
     }
 
     @SimulatedTest(seeds = 2)
+    @Tag("full")
+    @Tag("virtual")
     void shouldTakeTwoHopsAndASyncForADurableWrite(final SimulatedCluster simulated) {
         assertThat(hopsOfAll(simulated, PLAIN.durable())).allMatch(hops -> hops <= 3);
     }
 
     @SimulatedTest(seeds = 2)
+    @Tag("full")
+    @Tag("virtual")
     void shouldTakeOneRotationBesideTheMessagesOfAGroup(final SimulatedCluster simulated) {
         simulated.start().awaitOneRing();
         final ByteGroup group = simulated.await(
@@ -73,6 +84,8 @@ final class SequencerHopsTest {
     }
 
     @SimulatedTest(seeds = 3, totem = "totemic.silence: 900")
+    @Tag("full")
+    @Tag("virtual")
     void shouldGoOnWithDurableWritesWhileAFollowerIsSilent(final SimulatedCluster simulated) {
         open(simulated, PLAIN.durable());
         write(1);
@@ -86,6 +99,8 @@ final class SequencerHopsTest {
     }
 
     @SimulatedTest(seeds = 3, totem = "totemic.silence: 900")
+    @Tag("full")
+    @Tag("virtual")
     void shouldSendNoSnapshotToASequencerThatWasCutOff(final SimulatedCluster simulated) {
         open(simulated, PLAIN.durable());
         final TreeMap<String, Long> counts = new TreeMap<>();

@@ -47,6 +47,8 @@ final class ManyStatesTest {
     }
 
     @SimulatedTest(seeds = 1)
+    @Tag("full")
+    @Tag("virtual")
     void shouldOpenMapsAsFarAsTheBudgetAllowsAndThenRefuseAtOnce(final SimulatedCluster cluster) {
         start(cluster);
         IntStream.of(1, 2, 3).forEach(cluster::coordinator);
@@ -79,6 +81,8 @@ final class ManyStatesTest {
     }
 
     @SimulatedTest(nodes = 1, seeds = 1)
+    @Tag("full")
+    @Tag("virtual")
     void shouldOpenMoreElectionsThanTheirReserveHoldsBesideAFullMap(final SimulatedCluster cluster) {
         start(cluster);
         final SharedMap<String, String> map = cluster.coordinator(1).map("full", String.class, String.class);
@@ -123,6 +127,8 @@ final class ManyStatesTest {
     }
 
     @SimulatedTest(seeds = 1)
+    @Tag("full")
+    @Tag("virtual")
     void shouldOpenItsFilesAFewAtATimeAndBeReadyOnlyWithAll(final SimulatedCluster cluster) {
         cluster.start().awaitOneRing();
         awaitReady(cluster, 1, 2, 3);
@@ -168,6 +174,8 @@ final class ManyStatesTest {
     }
 
     @SimulatedTest(seeds = 1)
+    @Tag("full")
+    @Tag("virtual")
     void shouldDoNoWorkForIdleStates(final SimulatedCluster cluster) {
         cluster.keepOn(3).start().awaitOneRing().coordinator(2);
         final Runnable rest = () -> cluster.runFor(Duration.ofSeconds(35));
@@ -180,6 +188,8 @@ final class ManyStatesTest {
     }
 
     @SimulatedTest(seeds = 1)
+    @Tag("full")
+    @Tag("virtual")
     void shouldWorkInProportionToItsStatesWhenItStartsOrTheRingChanges(final SimulatedCluster cluster) {
         cluster.start().awaitOneRing();
         awaitReady(cluster, 1, 2, 3);
@@ -196,6 +206,8 @@ final class ManyStatesTest {
     }
 
     @SimulatedTest(seeds = 1)
+    @Tag("full")
+    @Tag("virtual")
     void shouldGiveClientsTheSameRule(final SimulatedCluster cluster) {
         start(cluster.keepOn(1, 2, 3));
         final TotemicClient client = cluster.client(1, 2, 3).totemic();

@@ -20,6 +20,7 @@ import io.totemic.simulation.kit.PerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Tag;
 
 /** What is still in use does not pass on when its node leaves, or its service is closed. */
 final class LeavingHolderTest {
@@ -50,6 +51,8 @@ final class LeavingHolderTest {
     }
 
     @SimulatedTest(seeds = 6)
+    @Tag("full")
+    @Tag("virtual")
     void shouldWaitForTheRelease(final SimulatedCluster cluster) {
         hold(cluster);
         final CompletionStage<?> over =
@@ -64,6 +67,8 @@ final class LeavingHolderTest {
     }
 
     @SimulatedTest(seeds = 2, totem = "totemic.silence: 400")
+    @Tag("full")
+    @Tag("virtual")
     void shouldNotCountAsEndedIfAHolderRemains(final SimulatedCluster cluster) {
         hold(cluster);
         cluster.await(cluster.totemic(1).leave(), A_WHILE.multipliedBy(3));

@@ -37,6 +37,7 @@ import java.time.Duration;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 
 final class LockTableTest {
 
@@ -104,6 +105,8 @@ final class LockTableTest {
 
     /** Whatever comes first: the owner is told one thing, and the lock goes on. */
     @SimulatedTest(nodes = 3, seeds = 20)
+    @Tag("full")
+    @Tag("virtual")
     void shouldTellOnceWhenPatienceEndsInTheMomentOfTheGrant(final SimulatedCluster cluster) {
         final PerNode<Command> tables = tables(cluster);
         final Probe<Event> holder = acquire(cluster, tables, 1, "a", EXCLUSIVE);
@@ -155,6 +158,8 @@ final class LockTableTest {
     }
 
     @SimulatedTest(nodes = 3, seeds = 4)
+    @Tag("full")
+    @Tag("virtual")
     void shouldSuspendAHolderThatIsCutOffBeforeTheNextOneIsGrantedItsLock(final SimulatedCluster cluster) {
         final PerNode<Command> tables = tables(cluster);
         final Probe<Event> first = acquire(cluster, tables, 1, "a", EXCLUSIVE);
@@ -173,6 +178,8 @@ final class LockTableTest {
 
     /** Only what the lost node had is waited for. */
     @SimulatedTest(nodes = 3, seeds = 4, totem = "totemic.silence: 400")
+    @Tag("full")
+    @Tag("virtual")
     void shouldGrantOtherLocksWhileThoseOfALostNodeWait(final SimulatedCluster cluster) {
         final PerNode<Command> tables = tables(cluster);
         acquire(cluster, tables, 1, "lost", EXCLUSIVE);
@@ -233,6 +240,8 @@ final class LockTableTest {
 
     /** All locks of the crashed node are released at one place, and the others stay where they are. */
     @SimulatedTest(nodes = 5, seeds = 1)
+    @Tag("full")
+    @Tag("virtual")
     void shouldKeepTenThousandLocksWhenTheSenderOfTheTableCrashes(final SimulatedCluster cluster) {
         final PerNode<Command> tables = cluster.spawnOnEach("table", node -> LockTable.create(node, "it"));
         cluster.start().awaitOneRing().leave(4).awaitOneRing().runFor(A_WHILE);
@@ -294,6 +303,8 @@ final class LockTableTest {
 
     /** No part has quorum, so nobody takes the lock away: the release itself must arrive. */
     @SimulatedTest(nodes = 3, seeds = 8)
+    @Tag("full")
+    @Tag("virtual")
     void shouldCompleteAReleaseThatAPartitionInterrupts(final SimulatedCluster cluster) {
         final PerNode<Command> tables = tables(cluster);
         final Probe<Event> holder = acquire(cluster, tables, 1, "a", EXCLUSIVE);
@@ -321,6 +332,8 @@ final class LockTableTest {
     }
 
     @SimulatedTest(nodes = 3, seeds = 4)
+    @Tag("full")
+    @Tag("virtual")
     void shouldKeepItsHolderWhenClocksJump(final SimulatedCluster cluster) {
         final PerNode<Command> tables = tables(cluster);
         final Probe<Event> holder = acquire(cluster, tables, 1, "a", EXCLUSIVE);

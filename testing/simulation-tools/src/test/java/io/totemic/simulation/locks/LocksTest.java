@@ -22,6 +22,7 @@ import io.totemic.simulation.kit.PerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Tag;
 
 /** The locks of a table for code that is no actor. */
 final class LocksTest {
@@ -50,6 +51,8 @@ final class LocksTest {
     }
 
     @SimulatedTest(nodes = 3, seeds = 3)
+    @Tag("full")
+    @Tag("virtual")
     void shouldNotBeHeldWithoutQuorum(final SimulatedCluster cluster) {
         final PerNode<LockTable.Command> tables = tables(cluster);
         final Held held = (Held) await(cluster, locks(tables, 1).acquire("a", EXCLUSIVE, SOON));

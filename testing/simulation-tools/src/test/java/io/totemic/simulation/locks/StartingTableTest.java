@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 
 /** A lock table that waits for the holders of an earlier life does not keep its node unready, and refuses nobody. */
 final class StartingTableTest {
@@ -35,6 +36,8 @@ final class StartingTableTest {
     private PerNode<LockTable.Command> tables;
 
     @SimulatedTest(nodes = 3, seeds = 3)
+    @Tag("full")
+    @Tag("virtual")
     void shouldGrantAFreeLockWithAnyPatience(final SimulatedCluster cluster) {
         start(cluster, 1, 2, 3);
         final List<CompletionStage<Attempt>> attempts = Stream.of(0, 1, 5_000, 8_000)
@@ -52,6 +55,8 @@ final class StartingTableTest {
     }
 
     @SimulatedTest(nodes = 3, seeds = 3)
+    @Tag("full")
+    @Tag("virtual")
     void shouldCallALockBusyThatAnotherOwnerIsGranted(final SimulatedCluster cluster) {
         start(cluster, 1, 2, 3);
         final CompletionStage<Attempt> first = acquire(1, "a", Duration.ofMillis(1));
@@ -68,6 +73,8 @@ final class StartingTableTest {
 
     /** Two nodes of three also wait for a lease that the third one may have. */
     @SimulatedTest(nodes = 3, seeds = 3)
+    @Tag("full")
+    @Tag("virtual")
     void shouldKeepARequestWhileAnotherNodeJoins(final SimulatedCluster cluster) {
         start(cluster, 1, 2);
         final CompletionStage<Attempt> attempt = acquire(1, "a", Duration.ZERO);
@@ -78,6 +85,8 @@ final class StartingTableTest {
     }
 
     @SimulatedTest(nodes = 3, seeds = 4)
+    @Tag("full")
+    @Tag("virtual")
     void shouldAnswerAsSoonAsQuorumIsLost(final SimulatedCluster cluster) {
         start(cluster, cluster.seed() % 2 == 0 ? new int[] {1, 2} : new int[] {1, 2, 3});
         final CompletionStage<Attempt> hasty = acquire(1, "a", Duration.ZERO);

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 
 /** Two releases of an application share a map, and disagree on the type of its keys. */
 final class KeyTypesTest {
@@ -96,6 +97,8 @@ final class KeyTypesTest {
     }
 
     @SimulatedTest(seeds = 1)
+    @Tag("full")
+    @Tag("virtual")
     void shouldRefuseANodeWhoseKeysHaveAnotherType(final SimulatedCluster cluster) {
         cluster.start().awaitOneRing();
         for (final Releases each : CHANGES) {
@@ -111,6 +114,8 @@ final class KeyTypesTest {
     }
 
     @SimulatedTest(seeds = 1)
+    @Tag("full")
+    @Tag("virtual")
     void shouldRefuseAClientWhoseKeysHaveAnotherType(final SimulatedCluster cluster) {
         cluster.keepOn(1, 2, 3).start().awaitOneRing();
         final var older = cluster.client(1).totemic();
@@ -124,6 +129,8 @@ final class KeyTypesTest {
     }
 
     @SimulatedTest(seeds = 2)
+    @Tag("full")
+    @Tag("virtual")
     void shouldLetOneOfTwoReleasesCreateTheFirstEntry(final SimulatedCluster cluster) {
         cluster.start().awaitOneRing();
         for (final Releases each : CHANGES) {

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Tag;
 
 /** Node 1 stores keys as releases 0.1 to 0.3 may have, with their fields in another order. */
 final class MixedSpellingsTest {
@@ -58,6 +59,8 @@ final class MixedSpellingsTest {
     }
 
     @SimulatedTest(seeds = 3)
+    @Tag("full")
+    @Tag("virtual")
     void shouldFindAndKeepEachStoredSpelling(final SimulatedCluster cluster) {
         open(cluster);
         for (int row = 0; row < 50; row++) {
@@ -79,6 +82,8 @@ final class MixedSpellingsTest {
     }
 
     @SimulatedTest(seeds = 10)
+    @Tag("full")
+    @Tag("virtual")
     void shouldCreateARemovedEntryOnlyOnce(final SimulatedCluster cluster) {
         open(cluster);
         final Seat seat = new Seat(1, 2);

@@ -43,6 +43,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 
 /**
  * The replicated map as its clients see it, in the hard cases one by one. {@code SharedMapHistoryTest} has them all at
@@ -210,6 +211,8 @@ final class ReplicatedMapTest {
     }
 
     @SimulatedTest(nodes = 3, seeds = 3)
+    @Tag("full")
+    @Tag("virtual")
     void shouldSayForgottenWhenAMajorityRestartsUntilTheRestReturns(final SimulatedCluster simulated) {
         open(simulated, SETTINGS);
         await(on(1).put("a", 1));
@@ -268,6 +271,8 @@ final class ReplicatedMapTest {
 
     /** Entries end with one tick, and are replaced one after another around it. No answered write ends with them. */
     @SimulatedTest(nodes = 3, seeds = 3)
+    @Tag("full")
+    @Tag("virtual")
     void shouldDecideByTheOrderBetweenAnExpiryAndAWriteInFlight(final SimulatedCluster simulated) {
         open(simulated, SETTINGS);
         final List<Write<String, Integer>> ending = IntStream.range(0, 300)
@@ -294,6 +299,8 @@ final class ReplicatedMapTest {
     }
 
     @SimulatedTest(nodes = 3, seeds = 3)
+    @Tag("full")
+    @Tag("virtual")
     void shouldStayEqualAndEndNothingEarlyWhileClocksDriftAndNodesPause(final SimulatedCluster simulated) {
         open(simulated, SETTINGS);
         await(on(1).put("a", 1, Lifetime.ttl(Duration.ofSeconds(10))));
@@ -344,6 +351,8 @@ final class ReplicatedMapTest {
 
     /** Ten minutes without quorum do not count: nobody could refresh anything. */
     @SimulatedTest(nodes = 3, seeds = 1)
+    @Tag("full")
+    @Tag("virtual")
     void shouldLoseNothingByItsOwnOutage(final SimulatedCluster simulated) {
         open(simulated, SETTINGS);
         await(on(1).put("a", 1, Lifetime.ttl(Duration.ofSeconds(5))));
@@ -392,6 +401,8 @@ final class ReplicatedMapTest {
 
     /** An entry ends meanwhile, and others are written: the node that joins has the same map as the others. */
     @SimulatedTest(nodes = 5, seeds = 3)
+    @Tag("full")
+    @Tag("virtual")
     void shouldReceiveTheMapFromAnotherNodeWhenTheFirstDies(final SimulatedCluster simulated) {
         open(simulated, SETTINGS);
         final List<Write<String, Integer>> many =
@@ -413,6 +424,8 @@ final class ReplicatedMapTest {
     }
 
     @SimulatedTest(nodes = 3, seeds = 2)
+    @Tag("full")
+    @Tag("virtual")
     void shouldEndAnEntryAndContinueItsTimeWhileTheMapIsSent(final SimulatedCluster simulated) {
         open(simulated, SETTINGS);
         await(on(1).put("x".repeat(1_500_000), 0));

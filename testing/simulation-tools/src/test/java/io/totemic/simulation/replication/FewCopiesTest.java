@@ -13,6 +13,7 @@ import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedCluster;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 
 /** A map in memory whose only replica is shown to be the most recent one by a node that keeps no copy. */
 final class FewCopiesTest {
@@ -73,6 +74,8 @@ final class FewCopiesTest {
     }
 
     @SimulatedTest(nodes = 5, seeds = 1)
+    @Tag("full")
+    @Tag("virtual")
     void shouldPassTheStateOnMeanwhile(final SimulatedCluster simulated) {
         cluster = simulated.start().awaitOneRing();
         final List<ReplicatedMap<String, String>> maps = List.of(open(1), open(2), open(3), open(4), open(5));

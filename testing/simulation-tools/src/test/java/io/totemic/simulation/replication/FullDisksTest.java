@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 
 /** Three keepers whose disks run out of room. */
 final class FullDisksTest {
@@ -77,6 +78,8 @@ final class FullDisksTest {
     }
 
     @SimulatedTest(seeds = 1)
+    @Tag("full")
+    @Tag("virtual")
     void shouldRefuseOnlyGrowthOnceMostDisksAreFull(final SimulatedCluster given) {
         start(given);
         final WorkQueue<String> jobs = client.queue("jobs", String.class);
@@ -98,6 +101,8 @@ final class FullDisksTest {
     }
 
     @SimulatedTest(seeds = 1)
+    @Tag("full")
+    @Tag("virtual")
     void shouldGoOnBesideOneFullDiskUntilThatIsNeeded(final SimulatedCluster given) {
         start(given);
         leaveRoom(1_000 * MIB, 2, 3);
@@ -111,6 +116,8 @@ final class FullDisksTest {
     }
 
     @SimulatedTest(seeds = 1)
+    @Tag("full")
+    @Tag("virtual")
     void shouldRidAnIdleFileOfRemovedEntriesWhenItsDiskIsNearlyFull(final SimulatedCluster given) {
         start(given);
         assertThat(refusalOf(map.removePrefix("old1"))).isEmpty();

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
+import org.junit.jupiter.api.Tag;
 
 /** Files that name the identity of the cluster, but belong to another history of the map. */
 final class OtherLifeTest {
@@ -54,6 +55,8 @@ final class OtherLifeTest {
     }
 
     @SimulatedTest(nodes = 3, seeds = 2)
+    @Tag("full")
+    @Tag("virtual")
     void shouldNotMakeAMajorityOfAnOutdatedReplica(final SimulatedCluster simulated) {
         begin(simulated);
         final SortedMap<String, byte[]> foreign = live("foreign").get(2);
@@ -73,6 +76,8 @@ final class OtherLifeTest {
      * the last round of the first start is opened with an identity that is not settled yet.
      */
     @SimulatedTest(nodes = 5, seeds = 2)
+    @Tag("full")
+    @Tag("virtual")
     void shouldNotOverruleAForcedRecoveryOnOtherNodes(final SimulatedCluster simulated) {
         List.of(4, 5).forEach(simulated::host);
         begin(simulated);
@@ -89,6 +94,8 @@ final class OtherLifeTest {
     }
 
     @SimulatedTest(nodes = 3, seeds = 2)
+    @Tag("full")
+    @Tag("virtual")
     void shouldNotReplaceTheStateOfAMajorityAlthoughItIsLater(final SimulatedCluster simulated) {
         begin(simulated);
         final List<SortedMap<String, byte[]>> own = live("own");

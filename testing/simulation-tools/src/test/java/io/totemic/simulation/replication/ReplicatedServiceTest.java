@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 
 /** What a new replicated type gets without code of its own. */
 final class ReplicatedServiceTest {
@@ -40,6 +41,8 @@ final class ReplicatedServiceTest {
     }
 
     @SimulatedTest(seeds = 3)
+    @Tag("full")
+    @Tag("virtual")
     void shouldGetTicks(final SimulatedCluster cluster) {
         final Seats other = open(cluster).get(1);
         cluster.runFor(Duration.ofMillis(4_900));
@@ -49,6 +52,8 @@ final class ReplicatedServiceTest {
     }
 
     @SimulatedTest(seeds = 5)
+    @Tag("full")
+    @Tag("virtual")
     void shouldExecuteEachCommandOnceThroughACrash(final SimulatedCluster cluster) {
         final Seats seats = open(cluster).get(0);
         final List<CompletionStage<Boolean>> calls = new ArrayList<>();

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.protocol.message.TransferId;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +25,8 @@ final class TransfersTest {
 
     @ParameterizedTest
     @CsvSource({"1000, 1", "1000, 10", "100, 1", "100, 40", "10, 10", "10, 100"})
+    @Tag("full")
+    @Tag("virtual")
     void shouldUseMostOfTheBandwidthAndKeepTheQueueShort(final int megabits, final int roundTripMs) {
         path.bytesPerNs = megabits / 8000.0;
         path.roundTripNs = roundTripMs * MS;
@@ -41,6 +44,8 @@ final class TransfersTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("virtual")
     void shouldDeliverTheSameBytesOverAnyFaultyPath() {
         for (int seed = 0; seed < 200; seed++) {
             final SplittableRandom random = new SplittableRandom(seed);
