@@ -4,12 +4,14 @@
  */
 package io.totemic.protocol;
 
+import io.totemic.annotation.InternalApi;
 import java.util.stream.Stream;
 
 /**
  * The release whose protocol a node speaks. A ring has the level of its oldest member, and a build knows two levels:
  * its own and that of the previous release. Each difference between them is a named question here.
  */
+@InternalApi
 public enum Level {
     V0_6("0.6"),
     V0_7("0.7");

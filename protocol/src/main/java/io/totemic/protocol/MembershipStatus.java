@@ -4,6 +4,7 @@
  */
 package io.totemic.protocol;
 
+import io.totemic.annotation.InternalApi;
 import java.util.List;
 
 /**
@@ -30,10 +31,11 @@ public record MembershipStatus(
         long operationalEntered,
         List<PeerStatus> peers,
         List<LinkFault> linkFaults,
-        RingLevels levels,
+        @InternalApi RingLevels levels,
         List<SickNode> sickNodes) {
 
     /** The level of the last installed ring; the oldest level before the first ring. */
+    @InternalApi
     public Level level() {
         return levels.ofRing().orElse(Level.OLDEST);
     }

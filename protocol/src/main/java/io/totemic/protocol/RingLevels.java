@@ -4,6 +4,7 @@
  */
 package io.totemic.protocol;
 
+import io.totemic.annotation.InternalApi;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -20,6 +21,7 @@ import java.util.TreeMap;
  * @param refused for each node that is too old for a ring with this one, a sentence that names the way up. A node is
  *     listed until it is heard in another process, or is removed from the nodelist
  */
+@InternalApi
 public record RingLevels(
         Level own,
         Optional<Level> ofRing,

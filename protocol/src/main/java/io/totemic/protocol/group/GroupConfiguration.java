@@ -4,6 +4,7 @@
  */
 package io.totemic.protocol.group;
 
+import io.totemic.annotation.InternalApi;
 import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
@@ -24,7 +25,12 @@ import io.totemic.protocol.RingId;
  *     takes effect only if the configuration in which it is delivered has the level for it
  */
 public record GroupConfiguration(
-        Kind kind, RingId ringId, NodeSet nodes, NodeSet transitionalSet, QuorumVerdict verdict, Level level) {
+        Kind kind,
+        RingId ringId,
+        NodeSet nodes,
+        NodeSet transitionalSet,
+        QuorumVerdict verdict,
+        @InternalApi Level level) {
 
     /**
      * Kinds of configurations: new messages are ordered only in a regular one; in a transitional one the remaining
