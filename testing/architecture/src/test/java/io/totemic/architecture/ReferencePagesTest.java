@@ -14,14 +14,21 @@ import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /** Generates reference pages, and compares them with the committed ones. */
 final class ReferencePagesTest {
     private static final Path HOME = Path.of("../..");
+
+    /** An option with the further lines of its description, or the list of exit statuses. */
+    private static final Pattern EXPLANATION = Pattern.compile("\\n {2,6}-.*(\\n {8,}.*)*|\\n\\nExit status:(\\n .*)+");
 
     @Test
     void shouldDescribeEachCommand() throws Exception {
@@ -31,20 +38,34 @@ final class ReferencePagesTest {
                 The build generates this page from the help of each command. In the source tree, run `./totemic`. The
                 packages install it as `totemic`, and its tools also under the names that Corosync gives them.
                 [Simulation](../internals/simulation.md) describes the commands for testing Totemic itself.
+
+                Where the subcommands of a command share an option or their exit statuses, only the first one
+                explains them. `--help` prints all that applies to one command.
                 """);
-        describe(Daemon.commandLine(), "##", page);
+        for (final CommandLine command : Daemon.commandLine().getSubcommands().values()) {
+            describe(command, "##", new HashSet<>(), page);
+        }
         assertCommitted("commands.md", page);
     }
 
-    private static void describe(final CommandLine parent, final String level, final StringBuilder page)
+    private static void describe(
+            final CommandLine command, final String level, final Set<String> explained, final StringBuilder page)
             throws ReflectiveOperationException {
-        for (final CommandLine command : parent.getSubcommands().values()) {
-            if (!command.getCommandSpec().usageMessage().hidden()) {
-                page.append("\n%s %s\n\n%s\n"
-                        .formatted(level, command.getCommandSpec().qualifiedName(), helpOf(command)));
-                describe(command, level + "#", page);
+        if (!command.getCommandSpec().usageMessage().hidden()) {
+            final String name = command.getCommandSpec().qualifiedName();
+            page.append("\n%s %s\n\n%s\n".formatted(level, name, withoutRepetitions(helpOf(command), explained)));
+            for (final CommandLine subcommand : command.getSubcommands().values()) {
+                describe(subcommand, level + "#", explained, page);
             }
         }
+    }
+
+    private static String withoutRepetitions(final String help, final Set<String> explained) {
+        return EXPLANATION.matcher(help).replaceAll(found -> {
+            final String words = found.group().strip().replaceAll("\\s+", " ");
+            final boolean isNew = !words.matches("-[hV], --(help|version) .*") && explained.add(words);
+            return isNew ? Matcher.quoteReplacement(found.group()) : "";
+        });
     }
 
     private static String helpOf(final CommandLine command) throws ReflectiveOperationException {
