@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The procedures of {@code docs/develop/pekko-cluster.md}, on three real actor systems under load. */
-@Tag("full")
+@Tag("slow")
 final class LifeCycleTest {
     private static final String RESOLVER = """
             pekko.cluster {

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * The samples that users copy count each confirmed sale, whatever happens between two of their calls. In each gap, the
  * seller stands still until a rival has taken the lock and sold a seat.
  */
-@Tag("full")
+@Tag("slow")
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class FirstSamplesTest {
 

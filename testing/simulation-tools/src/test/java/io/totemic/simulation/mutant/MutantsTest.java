@@ -47,7 +47,7 @@ final class MutantsTest {
 
     /** Otherwise a mutant that does not compile would be noticed only when all are run, which takes half an hour. */
     @Test
-    @Tag("full")
+    @Tag("slow")
     void shouldCompileEachMutant() throws Exception {
         final MutantCompiler compiler = new MutantCompiler(ROOT, System.getProperty("java.class.path"));
 
