@@ -18,35 +18,42 @@
     <dependency><groupId>org.scalatestplus</groupId><artifactId>junit-5-12_2.13</artifactId><scope>test</scope></dependency>
   </dependencies>
 
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>net.alchim31.maven</groupId>
-        <artifactId>scala-maven-plugin</artifactId>
-        <configuration>
-          <scalaVersion>${scala.version}</scalaVersion>
-          <!-- No incremental compiler, which would first build a bridge to scalac outside the tree. -->
-          <recompileMode>all</recompileMode>
-          <args>
-            <arg>-release:${maven.compiler.release}</arg>
-            <arg>-deprecation</arg>
-            <arg>-feature</arg>
-            <arg>-Xlint</arg>
-            <arg>-Werror</arg>
-          </args>
-        </configuration>
-        <executions>
-          <execution>
-            <!-- After the tests in Java, which know nothing of those in Scala. -->
-            <id>scala-tests</id>
-            <phase>test-compile</phase>
-            <goals><goal>testCompile</goal></goals>
+  <profiles>
+    <!-- The Scala compiler and its tests would end the build on one core, so only the checks have them. -->
+    <profile>
+      <id>checks</id>
+      <activation><property><name>env.CI</name></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>net.alchim31.maven</groupId>
+            <artifactId>scala-maven-plugin</artifactId>
             <configuration>
-              <sendJavaToScalac>false</sendJavaToScalac>
+              <scalaVersion>${scala.version}</scalaVersion>
+              <!-- No incremental compiler, which would first build a bridge to scalac outside the tree. -->
+              <recompileMode>all</recompileMode>
+              <args>
+                <arg>-release:${maven.compiler.release}</arg>
+                <arg>-deprecation</arg>
+                <arg>-feature</arg>
+                <arg>-Xlint</arg>
+                <arg>-Werror</arg>
+              </args>
             </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
+            <executions>
+              <execution>
+                <!-- After the tests in Java, which know nothing of those in Scala. -->
+                <id>scala-tests</id>
+                <phase>test-compile</phase>
+                <goals><goal>testCompile</goal></goals>
+                <configuration>
+                  <sendJavaToScalac>false</sendJavaToScalac>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

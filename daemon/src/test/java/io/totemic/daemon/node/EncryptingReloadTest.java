@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +47,7 @@ final class EncryptingReloadTest {
     }
 
     @Test
+    @Tag("full")
     void shouldTurnEncryptionOnWithoutANewRingAndNotOffAgain() throws Exception {
         port = LoneNode.freeUdpPort();
         nodes.add(start(1, OFF));

@@ -35,6 +35,7 @@ import java.util.regex.Pattern;
 import org.agrona.DirectBuffer;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,6 +63,7 @@ class RunningNodeTest {
     }
 
     @Test
+    @Tag("full")
     void shouldLeaveItsRingWhenThePortOfHttpIsTakenMeanwhile() throws Exception {
         final int udpPort = LoneNode.freeUdpPort();
         final ClusterConfig config = LoneNode.config(directory, udpPort);
