@@ -74,7 +74,7 @@
 
   <properties>
     <!-- The version of Totemic. Pages and tutorials repeat it, which VersionTest checks. -->
-    <revision>0.7.0-SNAPSHOT</revision>
+    <revision>0.7.0</revision>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>

@@ -64,7 +64,7 @@ spec:
               app.kubernetes.io/name: totemic
       containers:
         - name: totemic
-          image: totemic:0.7.0-SNAPSHOT
+          image: totemic:0.7.0
           # The group can read a mounted secret, and a node refuses such a key: it gets a copy of its own.
           command:
             - sh

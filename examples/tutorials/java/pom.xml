@@ -11,7 +11,7 @@
     <dependency>
       <groupId>io.totemic</groupId>
       <artifactId>totemic-bootstrap</artifactId>
-      <version>0.7.0-SNAPSHOT</version>
+      <version>0.7.0</version>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

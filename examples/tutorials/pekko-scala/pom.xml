@@ -11,12 +11,12 @@
     <dependency>
       <groupId>io.totemic</groupId>
       <artifactId>totemic-bootstrap</artifactId>
-      <version>0.7.0-SNAPSHOT</version>
+      <version>0.7.0</version>
     </dependency>
     <dependency>
       <groupId>io.totemic</groupId>
       <artifactId>totemic-http-management</artifactId>
-      <version>0.7.0-SNAPSHOT</version>
+      <version>0.7.0</version>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -26,7 +26,7 @@
     <dependency>
       <groupId>io.totemic</groupId>
       <artifactId>totemic-simulation</artifactId>
-      <version>0.7.0-SNAPSHOT</version>
+      <version>0.7.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -13,7 +13,7 @@
     <dependency>
       <groupId>io.totemic</groupId>
       <artifactId>totemic-spring-boot-starter</artifactId>
-      <version>0.7.0-SNAPSHOT</version>
+      <version>0.7.0</version>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
