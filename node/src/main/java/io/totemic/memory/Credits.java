@@ -69,6 +69,11 @@ final class Credits<T> {
         }
     }
 
+    /** What the senders that are stuck have under way. */
+    long stuckBytes() {
+        return stuck.stream().mapToLong(underWay::get).sum();
+    }
+
     /** The sender waits no longer. */
     void withdraw(final T sender) {
         line.remove(sender);

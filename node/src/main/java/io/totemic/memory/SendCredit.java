@@ -30,7 +30,7 @@ public final class SendCredit implements AutoCloseable {
      */
     public boolean take(final long bytes) {
         synchronized (credits) {
-            isWaiting = !credits.take(this, bytes, budget.sendWindowBytes());
+            isWaiting = !credits.take(this, bytes, windowBytes());
         }
         if (isWaiting) {
             // The window may have grown since the line began.
@@ -67,11 +67,16 @@ public final class SendCredit implements AutoCloseable {
         change(() -> credits.remove(this));
     }
 
+    /** Commands that are stuck may still be applied, so they make way for others only while the budget has room. */
+    private long windowBytes() {
+        return Math.max(0, budget.sendWindowBytes() - Math.max(0, credits.stuckBytes() - budget.ownFreeBytes()));
+    }
+
     private void change(final Runnable change) {
         final List<SendCredit> next;
         synchronized (credits) {
             change.run();
-            next = credits.grant(budget.sendWindowBytes());
+            next = credits.grant(windowBytes());
         }
         next.forEach(sender -> sender.onTurn.run());
     }

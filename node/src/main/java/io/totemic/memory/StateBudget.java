@@ -86,6 +86,7 @@ public final class StateBudget {
     private final Alarm alarm = new Alarm();
     private volatile Runnable onNews = () -> {};
     private volatile long sendWindowBytes = UNLIMITED;
+    private volatile long ownFreeBytes = UNLIMITED;
     private volatile long limitBytes = UNLIMITED;
 
     /** 0 if the node has no heap of its own. */
@@ -321,6 +322,11 @@ public final class StateBudget {
         return sendWindowBytes;
     }
 
+    /** This node's part of what the states leave of the budget. */
+    long ownFreeBytes() {
+        return ownFreeBytes;
+    }
+
     // For the disks.
 
     /** The disk of this node has room for so much more data; negative if it has too much. */
@@ -550,6 +556,7 @@ public final class StateBudget {
                     limitBytes, Math.max(DISK_WINDOW_BASE_BYTES, ledger.disks().limitBytes()));
             final long freeBytes = Math.max(0, mostBytes - ledger.usedBytes());
             sendWindowBytes = (Math.min(freeBytes / 2, mostBytes / 4) + mostBytes / 16) / ledger.writers();
+            ownFreeBytes = Math.max(0, limitBytes - ledger.usedBytes()) / ledger.writers();
             log = alarm.isDue(ledger.usedBytes(), limitBytes)
                     ? alarm.onFill(use().warning(), use().describe())
                     : Alarm.SILENCE;

@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 
 /** All states of a cluster share the budget of its smallest node. Maps are durable with even seeds. */
@@ -205,6 +206,26 @@ final class BudgetTest {
             assertThat(useOn(cluster, node).usedBytes())
                     .isBetween(BUDGET - 2L * VALUE.length, BUDGET + BUDGET / 16 + 3L * VALUE.length);
         }
+    }
+
+    /** Each map in turn has had no answer for so long that its credit goes to the next one. */
+    @SimulatedTest(seeds = 2, totem = "token: 60000")
+    void shouldHoldTheBudgetWhileTheRingStandsStill(final SimulatedCluster cluster) {
+        final long budget = 4 * BUDGET;
+        final byte[] value = new byte[400_000];
+        start(cluster, budget, budget, budget);
+        final List<List<ReplicatedMap<Integer, byte[]>>> maps = IntStream.range(0, 10)
+                .mapToObj(i -> openOnAll(cluster, "map " + i))
+                .toList();
+        cluster.pause(3, Duration.ofSeconds(25)).runFor(SOON);
+
+        final List<? extends CompletionStage<?>> writes = maps.stream()
+                .flatMap(replicas ->
+                        Stream.of(replicas.get(0).put(1, value), replicas.get(1).put(2, value)))
+                .toList();
+
+        writes.forEach(write -> refusalOf(cluster, write));
+        assertThat(useOn(cluster, 1).usedBytes()).isBetween(budget - 2L * value.length, budget + budget / 4);
     }
 
     @SimulatedTest(seeds = 2)
