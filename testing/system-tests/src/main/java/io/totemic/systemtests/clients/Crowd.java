@@ -55,7 +55,7 @@ public final class Crowd {
 
     public static void main(final String[] arguments) throws Exception {
         final Crowd crowd = new Crowd(List.of(arguments));
-        Child.obey(words -> {
+        Child.obeyAndEnd(words -> {
             switch (words[0]) {
                 case "GATHER" -> crowd.arrive(Integer.parseInt(words[1]), ARRIVING_AT_ONCE);
                 case "RUSH" -> crowd.arrive(Integer.parseInt(words[1]), Integer.parseInt(words[1]));

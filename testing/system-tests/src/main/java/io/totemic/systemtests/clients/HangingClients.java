@@ -56,7 +56,7 @@ public final class HangingClients {
     private static final int EVENT_BYTES = 200_000;
 
     /** All topics together leave room for the map and the queue. */
-    private static final long TOPIC_BYTES = 2L << 20;
+    private static final long TOPIC_BYTES = 1_500_000;
 
     private static final int ENTRIES = 100;
     private static final int ENTRY_BYTES = 300_000;
@@ -137,7 +137,7 @@ public final class HangingClients {
 
     public static void main(final String[] arguments) throws Exception {
         final HangingClients clients = new HangingClients(List.of(arguments));
-        Child.obey(words -> Child.report("DONE "
+        Child.obeyAndEnd(words -> Child.report("DONE "
                 + switch (words[0]) {
                     case "PUBLISH" -> clients.publish();
                     case "REWRITE" -> clients.rewrite();

@@ -52,7 +52,7 @@ public final class Occupants {
 
     public static void main(final String[] arguments) throws Exception {
         final Occupants occupants = new Occupants(List.of(arguments));
-        Child.obey(words -> {
+        Child.obeyAndEnd(words -> {
             switch (words[0]) {
                 case "START" -> occupants.start(Integer.parseInt(words[1]));
                 case "STOP" -> occupants.stop();

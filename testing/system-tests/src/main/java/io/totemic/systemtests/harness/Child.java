@@ -38,6 +38,18 @@ public final class Child {
         }
     }
 
+    /** The same, and then ends the JVM, which the consumers of a client would keep alive even after a failure. */
+    public static void obeyAndEnd(final Commands commands) {
+        int status = 0;
+        try {
+            obey(commands);
+        } catch (final Exception failure) {
+            failure.printStackTrace(System.err);
+            status = 1;
+        }
+        System.exit(status);
+    }
+
     /** Refuses a command that does not exist. */
     public static ScenarioFailure unknown(final String[] words) {
         return new ScenarioFailure("there is no command " + words[0]);
