@@ -16,6 +16,7 @@ import io.totemic.topic.Topic;
 import io.totemic.topic.TopicSettings;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
 
 /** What the new release of an {@link Application} adds. */
@@ -42,7 +43,10 @@ final class NewTypes {
     }
 
     String status() {
-        return "ready " + totemic.replicas().areServing() + ", active "
-                + roles.token("of " + totemic.self()).isPresent() + ", heard " + heard;
+        // A thread that has got a token works in that term, and could not put a job once a cut has ended it.
+        final boolean isActive = CompletableFuture.supplyAsync(
+                        () -> roles.token("of " + totemic.self()).isPresent(), Thread::startVirtualThread)
+                .join();
+        return "ready " + totemic.replicas().areServing() + ", active " + isActive + ", heard " + heard;
     }
 }
