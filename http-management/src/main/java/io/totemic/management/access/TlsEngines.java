@@ -139,7 +139,8 @@ public final class TlsEngines {
 
     private static SSLContext contextOf(final CertifiedKey own, final HttpsSettings settings) {
         try {
-            final KeyStore store = KeyStore.getInstance("PKCS12");
+            // The store stays in memory. PKCS12 would stretch its empty password, for half a second in a new JVM.
+            final KeyStore store = KeyStore.getInstance("JKS");
             store.load(null, null);
             store.setKeyEntry("server", own.key(), NO_PASSWORD, own.chain().toArray(X509Certificate[]::new));
             final KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
