@@ -41,6 +41,7 @@ final class HttpTransport extends RealTimeTransport {
     private static final int TOO_MANY_REQUESTS = 429;
     private static final int MISDIRECTED = 421;
     private static final int IDLE_CONNECTIONS_MAX = 32;
+    private static final String GIVEN_UP = "the batch was given up";
 
     /** With five nodes behind one address, one batch in a thousand needs more connections, and is repeated later. */
     private static final int MISDIRECTIONS_MAX = 32;
@@ -107,6 +108,12 @@ final class HttpTransport extends RealTimeTransport {
 
         synchronized boolean isAborted() {
             return isAborted;
+        }
+
+        void requireAwaited() throws SocketException {
+            if (isAborted()) {
+                throw new SocketException(GIVEN_UP);
+            }
         }
 
         synchronized void abort() {
@@ -258,9 +265,7 @@ final class HttpTransport extends RealTimeTransport {
             while (sending.seeksNode && !server.mayBeBalanced && server.shaking.contains(to) && !sending.isAborted()) {
                 sending.pause();
             }
-            if (sending.isAborted()) {
-                throw new SocketException("the batch was given up");
-            }
+            sending.requireAwaited();
             final PooledConnection spare = server.spare.get(to);
             if (spare != null && !spare.misses(node) && server.spare.remove(to, spare)) {
                 keep(spare);
@@ -302,7 +307,7 @@ final class HttpTransport extends RealTimeTransport {
                 } else {
                     keep(fresh);
                 }
-                throw new SocketException("the batch was given up");
+                throw new SocketException(GIVEN_UP);
             } finally {
                 server.shaking.remove(to);
                 openings.onEnded(beganNs, System.nanoTime());
@@ -310,8 +315,10 @@ final class HttpTransport extends RealTimeTransport {
         }
 
         /** Pauses for a moment, unless this batch may open a connection. */
-        private boolean mustWait(final Sending sending) {
-            if (sending.isUrgent || sending.isAborted() || openings.tryToBegin(System.nanoTime())) {
+        private boolean mustWait(final Sending sending) throws SocketException {
+            // An opening that fails at once would pass for a quick handshake, and let the next batch begin another.
+            sending.requireAwaited();
+            if (sending.isUrgent || openings.tryToBegin(System.nanoTime())) {
                 return false;
             }
             sending.pause();

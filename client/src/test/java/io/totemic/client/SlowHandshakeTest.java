@@ -133,6 +133,30 @@ final class SlowHandshakeTest {
     }
 
     @Test
+    void shouldBeginNoSecondHandshakeBecauseAWaitingBatchWasGivenUp() {
+        final Transport.Line line = transport.lineTo(0);
+        line.pinTo(1);
+        final CompletableFuture<Transport.Response> first = new CompletableFuture<>();
+        final var _ = line.send(CALLS, first::complete);
+        hasBegun.join();
+        final CompletableFuture<Transport.Response> impatient = new CompletableFuture<>();
+        final Runnable giveUp = line.send(CALLS, impatient::complete);
+        assertThat(impatient).failsWithin(Duration.ofMillis(100));
+        giveUp.run();
+        assertThat(impatient.join()).isInstanceOf(Transport.Failed.class);
+
+        final CompletableFuture<Transport.Response> last = new CompletableFuture<>();
+        final Runnable giveUpLast = line.send(CALLS, last::complete);
+        assertThat(last).failsWithin(Duration.ofMillis(100));
+        giveUpLast.run();
+
+        // A batch that had begun a handshake would wait for its end.
+        assertThat(last).succeedsWithin(Duration.ofSeconds(3)).isInstanceOf(Transport.Failed.class);
+        mayEnd.complete(null);
+        assertThat(first.join()).isEqualTo(new Transport.Answered(List.of(new Answer.Done())));
+    }
+
+    @Test
     void shouldLetASearchWaitForTheHandshakeOfItsEarlierQuestion() {
         transport.close();
         transport = transportWith(2);
