@@ -193,10 +193,14 @@ final class ClientHistory implements History {
         }
     }
 
-    /** The holder wakes up to an old answer with a lease, and cannot learn that its session has ended. */
+    /**
+     * The holder wakes up to an old answer with a lease, and cannot learn that its session has ended. By its own clock,
+     * which is slow, that session still lasts.
+     */
     private void pauseBeyondSession(final ClientProcess holder) {
-        final Duration pause = Duration.ofMillis(CLIENT_PAUSE_MAX_MS);
+        final Duration pause = Limits.SESSION_TIMEOUT.plusMillis(400);
         count("faults: long pauses of holders");
+        holder.client.drift(-DRIFT_MAX_PER_MILLE);
         holder.holdFor(pause.plus(ProxyLock.LEASE_MAX));
         holder.pause(pause);
         cluster.runFor(ProxyLock.LEASE_MAX);
