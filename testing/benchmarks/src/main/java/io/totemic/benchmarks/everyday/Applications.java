@@ -32,7 +32,7 @@ final class Applications extends Cluster implements Entrant {
     /** The result of a turn. */
     record Result(double perSecond, double slowestMs) {}
 
-    /** {@code jars} come before those of this build on the class path. */
+    /** {@code jars} take the place of the jars of this build, unless there are none. */
     record Setup(String name, Product product, List<Path> jars, List<String> flags, boolean isKept) {}
 
     private final Setup setup;
@@ -66,9 +66,7 @@ final class Applications extends Cluster implements Entrant {
         command.addAll(Site.JVM_FLAGS);
         command.addAll(setup.flags);
         command.add("-cp");
-        command.add(
-                Stream.concat(setup.jars.stream().map(Path::toString), Stream.of(System.getProperty("java.class.path")))
-                        .collect(Collectors.joining(File.pathSeparator)));
+        command.add(classPath());
         command.addAll(List.of(
                 Application.class.getName(),
                 setup.product.name(),
@@ -76,6 +74,20 @@ final class Applications extends Cluster implements Entrant {
                 directory().toString()));
         nodes(NODES).forEach(each -> command.add(hosts.address(each)));
         return start(node, command);
+    }
+
+    /** Beside a baseline, the jars of this build would offer services that do not fit its classes. */
+    private String classPath() {
+        final Stream<Path> own = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .map(Path::of)
+                .filter(entry -> setup.jars.isEmpty() || !isOfProduct(entry));
+        return Stream.concat(setup.jars.stream(), own)
+                .map(Path::toString)
+                .collect(Collectors.joining(File.pathSeparator));
+    }
+
+    private static boolean isOfProduct(final Path entry) {
+        return String.valueOf(entry.getFileName()).matches("totemic(?!-benchmarks|-system-tests).*\\.jar");
     }
 
     String name() {
