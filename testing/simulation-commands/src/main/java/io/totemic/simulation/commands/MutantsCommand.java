@@ -96,14 +96,14 @@ final class MutantsCommand implements Callable<Integer> {
             final List<Future<MutantOutcome>> tried = new ArrayList<>();
             for (final Mutant mutant : Mutant.allOf(source)) {
                 if (isSelected(mutant)) {
+                    // Printed at once, so that a mutant that takes long does not hide the later ones.
                     tried.add(executor.submit(
-                            () -> isWithoutCheckers ? runner.runWithoutCheckers(mutant) : runner.run(mutant)));
+                            () -> print(isWithoutCheckers ? runner.runWithoutCheckers(mutant) : runner.run(mutant))));
                 }
             }
             for (final Future<MutantOutcome> each : tried) {
                 try {
                     outcomes.add(each.get());
-                    print(outcomes.get(outcomes.size() - 1));
                 } catch (final ExecutionException e) {
                     if (!(e.getCause() instanceof MutantException)) {
                         throw new IOException(e.getCause());
@@ -145,12 +145,13 @@ final class MutantsCommand implements Callable<Integer> {
                 && (!isWithoutCheckers || MutantRunner.isOfReplication(mutant));
     }
 
-    private static void print(final MutantOutcome outcome) {
+    private static synchronized MutantOutcome print(final MutantOutcome outcome) {
         System.out.printf(
                 "%-40s %s, %d seeds, %.1f s%n",
                 outcome.mutant().name(), outcome.verdict(), outcome.seeds(), outcome.tookNs() / 1e9);
         if (!outcome.hasSurvived()) {
             System.out.println("  " + outcome.evidence());
         }
+        return outcome;
     }
 }
