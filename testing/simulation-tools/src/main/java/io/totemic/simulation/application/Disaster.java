@@ -60,6 +60,11 @@ final class Disaster implements Episode {
             case EMPTY_DISKS -> reinstall(cast, lost);
         }
         cast.operator().awaitReady();
+        if (cast.application().clients().stream()
+                .anyMatch(client -> client.node().isEmpty())) {
+            // That client has given its session up, whose timeout runs only while the cluster serves.
+            stage.hosts().onClientFault();
+        }
         stage.runFor(stage.upTo(APART_MAX));
         cast.operator().addMissingNodes();
     }

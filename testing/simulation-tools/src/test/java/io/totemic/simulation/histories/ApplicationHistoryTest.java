@@ -112,6 +112,12 @@ final class ApplicationHistoryTest {
         assertHolds(4, 756493719092L);
     }
 
+    /** Two jobs waited for the timeout of sessions that their clients had given up while the cluster was down. */
+    @Test
+    void shouldLetJobsWaitForTheSessionsThatALongOutageHasLeftBehind() {
+        assertHolds(3, 29);
+    }
+
     /** The topic that clients had created gave way in a small budget, because nobody had given it a size. */
     @Test
     @Tag("slow")
