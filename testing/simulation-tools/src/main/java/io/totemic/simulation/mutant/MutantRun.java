@@ -100,12 +100,15 @@ final class MutantRun {
     private Result runHistories(final Histories histories, final long from, final int seeds) {
         final Thread watch = startWatch();
         final List<String> violations = new ArrayList<>();
+        // A seed that hangs or throws has no outcome, so it counts from its beginning.
+        seedsRun = 1;
         try {
             histories.run(from, seeds, outcome -> {
                 clock.reset(processorNs());
-                seedsRun++;
                 violations.addAll(counted(outcome.violations()));
-                return violations.isEmpty();
+                final boolean goesOn = violations.isEmpty() && seedsRun < seeds;
+                seedsRun += goesOn ? 1 : 0;
+                return goesOn;
             });
         } catch (final OutOfMemoryError e) {
             violations.add("Memory: " + e.getMessage());

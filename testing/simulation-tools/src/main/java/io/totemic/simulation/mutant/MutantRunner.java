@@ -9,17 +9,19 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
 /**
  * Tries mutants. Each is compiled and run in another JVM, so that a mutant that exhausts the memory or never ends does
  * no harm. That is a {@link WarmJvm} if it can replace the classes, and the result is as declared. Otherwise they are
- * put in front of the class path of a new one.
+ * put in front of the class path of a new one. A mutant counts as found only by a seed that passes without it.
  */
 public final class MutantRunner implements AutoCloseable {
 
@@ -28,6 +30,9 @@ public final class MutantRunner implements AutoCloseable {
 
     /** A mutant that is declared to survive runs all its seeds, which would take longer than all others together. */
     private static final int SURVIVOR_SEEDS_MAX = 400;
+
+    /** A warm JVM may lack memory or time because of earlier mutants. */
+    private static final Set<String> EXHAUSTED = Set.of("Memory", "Hang");
 
     private final Path root;
     private final int nodes;
@@ -63,7 +68,7 @@ public final class MutantRunner implements AutoCloseable {
                 return new MutantOutcome(
                         mutant, List.of("Table"), 0, "Table: " + row.get(), System.nanoTime() - beganNs);
             }
-            final List<String> arguments = argumentsOf(mutant, MutantRun.WITHOUT_CHECKERS);
+            final List<String> arguments = argumentsOf(mutant, from, seeds, MutantRun.WITHOUT_CHECKERS);
             final Optional<String> warm = warmResultOf(directory, arguments);
             final MutantOutcome outcome =
                     outcomeOf(mutant, warm.isPresent() ? warm.get() : resultOf(mutant, directory, arguments), beganNs);
@@ -82,13 +87,31 @@ public final class MutantRunner implements AutoCloseable {
         final Path directory = Files.createTempDirectory("totemic-mutant-");
         try {
             new MutantCompiler(root, CLASS_PATH).compile(mutant, directory);
-            final List<String> arguments = argumentsOf(mutant, "");
+            final List<String> arguments = argumentsOf(mutant, from, seeds, "");
             final Optional<MutantOutcome> warm = warmResultOf(directory, arguments)
                     .map(line -> outcomeOf(mutant, line, beganNs))
-                    .filter(MutantOutcome::isAsDeclared);
-            return warm.isPresent() ? warm.get() : outcomeOf(mutant, resultOf(mutant, directory, arguments), beganNs);
+                    .filter(outcome -> outcome.isAsDeclared() && Collections.disjoint(outcome.killers(), EXHAUSTED));
+            if (warm.isPresent()) {
+                return warm.get();
+            }
+            final MutantOutcome outcome = outcomeOf(mutant, resultOf(mutant, directory, arguments), beganNs);
+            if (!outcome.hasSurvived()) {
+                checkWithout(mutant, from + outcome.seeds() - 1, directory);
+            }
+            return outcome;
         } finally {
             delete(directory);
+        }
+    }
+
+    /** A warm JVM does this by itself. */
+    private void checkWithout(final Mutant mutant, final long seed, final Path directory)
+            throws IOException, InterruptedException, MutantException {
+        final Path noClasses = Files.createTempDirectory(directory, "sound");
+        final MutantOutcome sound = outcomeOf(mutant, resultOf(mutant, noClasses, argumentsOf(mutant, seed, 1, "")), 0);
+        if (!sound.hasSurvived()) {
+            throw new MutantException(
+                    "seed " + seed + " also fails without mutant " + mutant.name() + ": " + sound.evidence());
         }
     }
 
@@ -128,11 +151,11 @@ public final class MutantRunner implements AutoCloseable {
                 classPath);
     }
 
-    private List<String> argumentsOf(final Mutant mutant, final String mode) {
+    private List<String> argumentsOf(final Mutant mutant, final long first, final int count, final String mode) {
         return List.of(
                 mutant.nodes().isEmpty() ? Integer.toString(nodes) : mutant.nodes(),
-                Long.toString(from),
-                Integer.toString(mutant.isDeclaredToSurvive() ? Math.min(seeds, SURVIVOR_SEEDS_MAX) : seeds),
+                Long.toString(first),
+                Integer.toString(mutant.isDeclaredToSurvive() ? Math.min(count, SURVIVOR_SEEDS_MAX) : count),
                 mutant.profile(),
                 mutant.scenario().isEmpty()
                         ? ""
