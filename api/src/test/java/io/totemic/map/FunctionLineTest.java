@@ -193,6 +193,18 @@ final class FunctionLineTest {
     }
 
     @Test
+    void shouldNotRepeatARoundWhoseWriteMayHaveBeenMade() {
+        final Call first = new Call(1);
+        final Call second = new Call(2);
+        runOn(10);
+
+        line.onNotDone(Reason.UNKNOWN, "the replica has lost track of it");
+
+        assertThat(List.of(first, second)).extracting(Call::refusal).containsOnly(Reason.UNKNOWN);
+        assertThat(reads).hasSize(1);
+    }
+
+    @Test
     void shouldLeaveOutALateWriterWhoseWriteWasNotSent() {
         isSent = false;
         final Call late = new Call(1);
