@@ -65,6 +65,11 @@ public final class ThreadStays {
         }
     }
 
+    /** Removes all stays of the current thread. */
+    public static void leaveAll() {
+        OF_THREAD.remove();
+    }
+
     private Map<Object, Stay> toChange() {
         if (byKey == null) {
             byKey = new LinkedHashMap<>();

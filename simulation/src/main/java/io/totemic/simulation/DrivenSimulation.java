@@ -5,6 +5,7 @@
 package io.totemic.simulation;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.async.ThreadStays;
 import io.totemic.node.JvmFlags;
 import io.totemic.simulation.agent.Agent;
 
@@ -52,7 +53,12 @@ public final class DrivenSimulation implements AutoCloseable {
     }
 
     private boolean endCurrent() {
-        return current != null && current.end();
+        if (current == null) {
+            return false;
+        }
+        // The terms in which the test has acted never end, and would keep the whole run in memory.
+        ThreadStays.leaveAll();
+        return current.end();
     }
 
     @Override
