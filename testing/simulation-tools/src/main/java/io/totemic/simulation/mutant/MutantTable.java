@@ -26,16 +26,15 @@ public final class MutantTable {
     /** The table in Markdown. */
     public String markdown() {
         final StringBuilder table =
-                new StringBuilder("| mutant | mistake | found by | seeds | s |\n|---|---|---|---|---|\n");
+                new StringBuilder("| mutant | mistake | found by | seeds |\n|---|---|---|---|\n");
         for (final MutantOutcome outcome : outcomes) {
             table.append(String.format(
                     Locale.ROOT,
-                    "| `%s` | %s | %s | %d | %.1f |\n",
+                    "| `%s` | %s | %s | %d |\n",
                     outcome.mutant().name(),
                     outcome.mutant().mistake().replace("|", "\\|"),
                     cellOf(outcome),
-                    outcome.seeds(),
-                    outcome.tookNs() / 1e9));
+                    outcome.seeds()));
         }
         return table.toString();
     }

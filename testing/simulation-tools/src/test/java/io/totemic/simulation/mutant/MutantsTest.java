@@ -114,7 +114,7 @@ final class MutantsTest {
                 .startsWith("before\n")
                 .endsWith("<!-- end of mutants -->\nafter\n")
                 .doesNotContain("old")
-                .containsOnlyOnce("| `found` | M. | RingOrder | 3 | 1.5 |")
+                .containsOnlyOnce("| `found` | M. | RingOrder | 3 |\n")
                 .contains("**survived**");
     }
 
