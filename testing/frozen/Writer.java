@@ -147,6 +147,9 @@ final class Writer {
         private final ReplicatedMap<String, String> guarded; // since 0.5
         private final ReplicatedMap<String, String> swept; // since 0.6
         private final ReplicatedMap<String, Long> counts; // since 0.7
+        private final SharedStore bank; // since 0.7
+        private final WorkQueue<String> receipts; // since 0.7
+        private final Topic<String> transfers; // since 0.7
         private final List<ActorRef<ReplicatedStateMachine.Command<String, String, String>>> journals;
         private final Locks locks;
         private final LeaderElection election;
@@ -165,6 +168,11 @@ final class Writer {
             guarded = map("guarded", String.class, String.class); // since 0.5
             swept = map("swept", String.class, String.class); // since 0.6
             counts = map("counts", String.class, Long.class); // since 0.7
+            // since 0.7 {
+            bank = Coordinator.of(totemic).store("bank");
+            receipts = Coordinator.of(totemic).queue("receipts", String.class);
+            transfers = Coordinator.of(totemic).topic("transfers", String.class);
+            // }
             final PayloadCodec<String> text = totemic.codecOf(String.class);
             final var settings = ReplicationSettings.of(text, text).durable();
             journals = List.of(
@@ -217,12 +225,30 @@ final class Writer {
             }
             writeSweptFences(half); // since 0.6
             note("sum", join(counts.add("sum", 21))); // since 0.7
+            writeTransaction(half); // since 0.7
             writeMails(queues.get("mails"), half); // since 0.4
             writeOtherJobs(half); // since 0.4
             writeAlerts(alerts, half); // since 0.4
             join(latest.publish("", half + "/1")); // since 0.4
             join(latest.publish("", half + "/2")); // since 0.4
         }
+
+        // since 0.7 {
+        /** The topic takes the event. The queue is too small for the job, which stays in the store. */
+        private void writeTransaction(final String half) {
+            final SharedMap<String, Long> balances = bank.map("balances", String.class, Long.class);
+            join(receipts.setLimitBytes(2_000));
+            join(balances.put("closed/" + half, 0L));
+            bank.transactAndWait(tx -> {
+                balances.removePrefix(tx, "closed/");
+                balances.put(tx, half, 70L);
+                receipts.put(tx, half + " ".repeat(5_000));
+                transfers.publish(tx, "", half);
+                return null;
+            });
+            note("transaction", half);
+        }
+        // }
 
         // since 0.6 {
         /** A map with so small a limit sweeps after eight fences. */

@@ -76,6 +76,28 @@ record Contents(EmbeddedNode node, Notes notes) {
         notes.last("sum")
                 .ifPresent(sum -> assertThat(valuesOf(node.map("counts", String.class, Long.class)))
                         .isEqualTo(Map.of("sum", Long.valueOf(sum))));
+        assertTransactions();
+    }
+
+    private void assertTransactions() {
+        final List<String> halves = notes.all("transaction");
+        if (!halves.isEmpty()) {
+            assertThat(valuesOf(node.store("bank").map("balances", String.class, Long.class)))
+                    .isEqualTo(halves.stream().collect(Collectors.toMap(half -> half, half -> 70L)));
+            assertThat(join(queue("receipts").counts()).ready()).isZero();
+            assertEvents("transfers", From.oldest(), halves);
+        }
+    }
+
+    /** Makes room for the jobs of transactions, which have waited in their store. */
+    void assertReceiptsFollow() {
+        final List<String> halves = notes.all("transaction");
+        if (!halves.isEmpty()) {
+            join(queue("receipts").setLimitBytes(100_000));
+            assertThat(run("receipts", halves.size()))
+                    .extracting(job -> job.value().strip())
+                    .isEqualTo(halves);
+        }
     }
 
     private static Team teamOf(final String half) {

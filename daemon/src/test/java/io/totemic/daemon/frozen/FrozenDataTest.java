@@ -118,6 +118,7 @@ final class FrozenDataTest {
             final Contents contents = new Contents(cluster.first(), notes);
             takeFurther(contents);
             assertApplication(cluster, notes, lines);
+            contents.assertReceiptsFollow();
             if (!notes.halvesSince(4).isEmpty()) {
                 contents.assertMailsRun();
                 assertThat(contents.runClaimedJobs())
@@ -171,6 +172,7 @@ final class FrozenDataTest {
             final Contents contents = new Contents(cluster.first(), notes);
             if (of.equals("application")) {
                 assertApplication(cluster, notes, notes.halvesSince(2));
+                contents.assertReceiptsFollow();
             } else {
                 contents.assertCommon();
             }

@@ -39,7 +39,7 @@ record Notes(List<String> lines) {
                 .orElseThrow();
     }
 
-    private List<String> all(final String name) {
+    List<String> all(final String name) {
         return lines.stream()
                 .filter(line -> line.startsWith(name + "="))
                 .map(line -> line.substring(name.length() + 1))
