@@ -25,8 +25,7 @@ public final class MutantTable {
 
     /** The table in Markdown. */
     public String markdown() {
-        final StringBuilder table =
-                new StringBuilder("| mutant | mistake | found by | seeds |\n|---|---|---|---|\n");
+        final StringBuilder table = new StringBuilder("| mutant | mistake | found by | seeds |\n|---|---|---|---|\n");
         for (final MutantOutcome outcome : outcomes) {
             table.append(String.format(
                     Locale.ROOT,
