@@ -16,6 +16,9 @@ final class EndedRunsTest {
 
     @Test
     void shouldKeepNoTermOfAnEndedRun() {
+        // Tests with real nodes share this thread.
+        ThreadStays.leaveAll();
+
         Seeds.ofNodes(1).count(2).check(cluster -> {
             final Election election =
                     cluster.start().awaitOneRing().coordinator(1).election("boss");
