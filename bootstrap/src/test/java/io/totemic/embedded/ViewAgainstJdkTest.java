@@ -53,7 +53,7 @@ import org.junit.jupiter.api.Test;
  * <p>Each type has a few values that differ as little as possible, and each use gets a new object. The model holds the
  * numbers of those values, so it compares by content also where a type has no {@code equals}.
  */
-@Tag("full")
+@Tag("slow")
 final class ViewAgainstJdkTest {
     private static final long SEED = 55;
     private static final int CALLS_OF_TYPE = 250;

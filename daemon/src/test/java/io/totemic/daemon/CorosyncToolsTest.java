@@ -142,7 +142,8 @@ class CorosyncToolsTest {
     }
 
     private static String[] own(final Class<?> main, final String arguments) {
-        return (java() + " -cp " + classPath() + " " + main.getName() + " " + arguments).split(" ");
+        return (java() + " -XX:TieredStopAtLevel=1 -cp " + classPath() + " " + main.getName() + " " + arguments)
+                .split(" ");
     }
 
     private static String java() {

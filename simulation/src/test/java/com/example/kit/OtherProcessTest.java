@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What needs a JVM of its own: the application's configuration, and the same trace in each process. */
-@Tag("full")
+@Tag("slow")
 @Tag("virtual")
 final class OtherProcessTest {
 

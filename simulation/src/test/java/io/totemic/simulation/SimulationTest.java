@@ -52,6 +52,7 @@ final class SimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldHoldAllPropertiesForOtherNumbersOfNodes() {
         try (Simulation simulation = new Simulation()) {
             for (final int nodes : new int[] {1, 2, 3, 7}) {

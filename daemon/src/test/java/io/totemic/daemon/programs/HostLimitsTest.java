@@ -134,6 +134,7 @@ final class HostLimitsTest {
 
     /** Neither node has the privilege to raise a priority, as in a container. */
     @Test
+    @Tag("slow")
     void shouldBeScheduledLikeItsTwinOnceAProcessorLimitIsRemoved() throws Exception {
         final Path ofTwin = configure(home.resolve("twin"));
         try (ControlGroup group = new ControlGroup("cpu")) {

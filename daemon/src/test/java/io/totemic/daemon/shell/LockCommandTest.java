@@ -153,6 +153,7 @@ final class LockCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldBeShownByItsNameAndEndedByAnOperator(@TempDir final Path directory) throws Exception {
         final Process process = shell.start("lock --name migrator shown -- sh -c", "echo up; exec sleep 200");
         assertThat(process.inputReader(UTF_8).readLine()).isEqualTo("up");

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real keeper that has this module on its class path, used by curl, the shell and a browser. */
-@Tag("full")
+@Tag("slow")
 @Timeout(180)
 final class KeptCounterTest {
 

@@ -69,6 +69,7 @@ class QuorumProperties {
 
     /** The quorum decision predicted for a split is the one reached when the split happens. */
     @Property(tries = 1_000, seed = "1")
+    @Tag("slow")
     void shouldSupposeWhatHappensThen(
             @ForAll("votes") final List<Integer> votes,
             @ForAll("partitions") final List<List<Integer>> partitions,

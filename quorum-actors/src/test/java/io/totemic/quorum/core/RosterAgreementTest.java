@@ -15,13 +15,31 @@ import org.junit.jupiter.api.Test;
 @Tag("virtual")
 class RosterAgreementTest {
 
+    private static final int FIRST_HISTORIES = 300;
     private static final int HISTORIES = Integer.getInteger("totemic.histories", 1_500);
     private static final int STEPS = 600;
 
     @Test
     void shouldNeverLetTwoRingsBeQuorate() {
+        assertOneQuorateRing(0, FIRST_HISTORIES);
+    }
+
+    /** A node whose disk hangs forgets, when it crashes, each change that was agreed without its promise. */
+    @Test
+    void shouldNeverLetTwoRingsBeQuorateWhileDisksHang() {
+        assertOneQuorateRingWhileDisksHang(0, FIRST_HISTORIES / 5);
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldNeverLetTwoRingsBeQuorateInMoreHistories() {
+        assertOneQuorateRing(FIRST_HISTORIES, HISTORIES);
+        assertOneQuorateRingWhileDisksHang(FIRST_HISTORIES / 5, HISTORIES / 5);
+    }
+
+    private static void assertOneQuorateRing(final int firstSeed, final int endSeed) {
         int changes = 0;
-        for (int seed = 0; seed < HISTORIES; seed++) {
+        for (int seed = firstSeed; seed < endSeed; seed++) {
             final RosterHistory history = new RosterHistory(seed, Mistake.NONE);
             if (seed % 2 != 0) {
                 history.withFilesTakenBack();
@@ -29,13 +47,11 @@ class RosterAgreementTest {
             assertThat(history.run(STEPS)).as("seed %s", seed).isNull();
             changes += history.changes();
         }
-        assertThat(changes).as("changes of the roster").isGreaterThan(HISTORIES);
+        assertThat(changes).as("changes of the roster").isGreaterThan(endSeed - firstSeed);
     }
 
-    /** A node whose disk hangs forgets, when it crashes, each change that was agreed without its promise. */
-    @Test
-    void shouldNeverLetTwoRingsBeQuorateWhileDisksHang() {
-        for (int seed = 0; seed < HISTORIES / 5; seed++) {
+    private static void assertOneQuorateRingWhileDisksHang(final int firstSeed, final int endSeed) {
+        for (int seed = firstSeed; seed < endSeed; seed++) {
             final RosterHistory history = new RosterHistory(seed, Mistake.NONE)
                     .withFilesTakenBack()
                     .withHungDisks(Clusters.range(1, 2 + seed % 3));

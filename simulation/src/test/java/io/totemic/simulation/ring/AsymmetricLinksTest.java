@@ -112,6 +112,7 @@ final class AsymmetricLinksTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldComeToRestUnderAnyPatternAndHealAfterIt() {
         assertRestUnderPatterns(1, 60);
     }

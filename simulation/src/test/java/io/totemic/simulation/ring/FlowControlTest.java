@@ -104,6 +104,7 @@ final class FlowControlTest {
      * four billion. Here no rotation has more frames than the window.
      */
     @Test
+    @Tag("slow")
     void shouldKeepToTheWindowWhenItIsSmallerThanWhatANodeMaySend() {
         final int window = 10;
         final List<Run> runs = Runs.of(3, END)

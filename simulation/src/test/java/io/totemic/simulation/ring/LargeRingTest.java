@@ -38,6 +38,7 @@ final class LargeRingTest {
     private static final Duration MERGE_BOUND = Duration.ofMillis(200 + 1_200 + 800);
 
     @Test
+    @Tag("slow")
     void shouldFormLoseAndMergeWith32Nodes() {
         assertFormsLosesAndMerges(32, 10);
     }

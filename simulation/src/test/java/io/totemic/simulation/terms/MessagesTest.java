@@ -241,7 +241,7 @@ final class MessagesTest {
         });
     }
 
-    @Tag("full")
+    @Tag("slow")
     @Tag("virtual")
     @ParameterizedTest
     @ValueSource(strings = {"deploy", "kill", "cut", "pause"})

@@ -138,6 +138,7 @@ final class TransactionsTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldGiveATurnAtARange() {
         assertThat(besideBusyNodes((map, tx) -> {
                     final long sum = map.readPage(tx, "", 99).values().stream()

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("full")
+@Tag("slow")
 final class CallerHistoryTest {
     @Test
     void shouldStayRightUnderCarelessCallers() {

@@ -171,6 +171,7 @@ class SickHistoryTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldServeInMoreHistories() {
         assertThat(violationsOf(9, 25)).isEmpty();
     }

@@ -47,7 +47,7 @@ final class VariationTest {
     }
 
     @ParameterizedTest
-    @Tag("full")
+    @Tag("slow")
     @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = "LARGE_.*")
     void shouldKeepTheGuaranteesOfEachKind(final HistoryKind kind) {
         Histories.drawn(kind, OptionalInt.empty()).run(1, 2, outcome -> {

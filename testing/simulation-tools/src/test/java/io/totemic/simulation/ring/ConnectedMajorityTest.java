@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Links of five nodes fail, but three nodes still hear each other. With {@code -Dtotemic.everyPattern=1} this runs all
  * 635 patterns in three orders, and 500 patterns of cuts in one direction; otherwise a sample of them.
  */
-@Tag("full")
+@Tag("slow")
 @Tag("virtual")
 final class ConnectedMajorityTest {
     private static final int NODES = 5;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
  * The page of node 1 in a real browser, while node 3 is killed and returns. It leaves pictures in {@code target/page};
  * with {@code -Dtotemic.writePages=true}, it also takes the one in the manual.
  */
-@Tag("full")
+@Tag("slow")
 final class PageTest {
 
     private static final long LIMIT_S = 60;

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The maps, leaders and locks of an application on the page of its node, in a real browser. */
-@Tag("full")
+@Tag("slow")
 final class StatePageTest {
 
     private static final long LIMIT_S = 60;
