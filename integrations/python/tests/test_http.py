@@ -66,6 +66,14 @@ class HttpTest(unittest.TestCase):
             self.assertEqual(server.post(1, "get", {}, 5)["answer"], "done")
         self.assertEqual(self.accepted, 1)
 
+    def test_the_first_heartbeat_needs_no_handshake(self) -> None:
+        server = self.server()
+        names = ["open-session", "get"]
+        self.assertEqual([server.post(1, name, {}, 5)["answer"] for name in names], ["done", "done"])
+        server.connections.take(1, is_urgent=False, deadline=time.monotonic() + 5, is_hasty=False)
+        with unittest.mock.patch.object(Connections, "_shake_hands", side_effect=OSError("the node is busy")):
+            self.assertEqual(server.post(1, "heartbeat", {}, 5)["answer"], "done")
+
     def test_only_the_first_connection_waits_for_the_name_server(self) -> None:
         answers = threading.Semaphore(0)
         self.addCleanup(answers.release)

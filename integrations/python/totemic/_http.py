@@ -22,7 +22,7 @@ _REFUSALS_ON_A_CONNECTION = 3
 # With three nodes behind a balancer, the right one usually comes within so many connections.
 _MISDIRECTIONS_WITHOUT_PAUSE = 4
 # A lease may depend on these calls.
-_URGENT = ("heartbeat", "resume-session")
+_URGENT = ("heartbeat", "open-session", "resume-session")
 
 
 class Server:
