@@ -71,7 +71,7 @@ public final class Port {
             final Optional<Supplier<SSLEngine>> tls) {
         this.shared = shared;
         this.settings = settings;
-        handshakes = tls.map(engines -> new Handshakes(engines, shared.meter));
+        handshakes = tls.map(engines -> new Handshakes(shared.loop, engines, shared.meter));
         final List<Inet.SocketOption> options = new ArrayList<>();
         settings.getSocketOptions().forEach(options::add);
         listener = shared.loop.listen(address, settings.backlog(), options, this::onAccepted);

@@ -13,18 +13,21 @@ import io.totemic.protocol.Shown;
 import io.totemic.threads.ThreadShortage;
 import java.net.InetAddress;
 import java.util.Comparator;
-import java.util.concurrent.PriorityBlockingQueue;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 
 /**
- * Makes the handshakes of TLS on threads of their own, and on at most half of the processors. So a crowd that arrives
- * waits in line, while the ring and the admitted clients go on. Safe from any thread.
+ * Makes the handshakes of TLS on threads of their own, and on at most half of the processors. A step keeps its place
+ * there until the loop has taken its result, so a loop that is behind admits newcomers more slowly. A crowd that
+ * arrives thus waits in line, while the ring and the admitted clients go on. Part of the loop.
  */
 @InternalApi
 public final class Handshakes {
@@ -33,18 +36,16 @@ public final class Handshakes {
     private static final int REASON_CHARS_MAX = 200;
     private static final long IDLE_S = 10;
 
+    /** With a second step at hand, a thread does not wait for a loop that keeps up. */
+    private static final int PLACES_OF_A_THREAD = 2;
+
     /** A handshake that is half done comes before a new one, or under load none would end in time. */
-    private record Turn(boolean isNew, long number, Runnable step) implements Runnable {
+    private record Turn(boolean isNew, long number, Runnable step) {
         private static final Comparator<Turn> ORDER =
                 Comparator.comparing(Turn::isNew).thenComparingLong(Turn::number);
-
-        @Override
-        public void run() {
-            step.run();
-        }
     }
 
-    /** Counts and logs the handshake of one connection. A bare check of the port has none. Part of the loop. */
+    /** Counts and logs the handshake of one connection. A bare check of the port has none. */
     final class Attempt {
         private final String peer;
         private boolean isUnderWay;
@@ -96,37 +97,45 @@ public final class Handshakes {
         }
     }
 
+    private final Executor loop;
     private final Supplier<SSLEngine> engines;
     private final ServiceMeter meter;
     private final LogLimit lines = new LogLimit(LINES_A_MINUTE_MAX, System::nanoTime);
-    private final AtomicLong lastTurn = new AtomicLong();
 
-    /** Each connection has at most one turn in the line. The threads end by themselves. */
-    private final ThreadPoolExecutor line;
+    /** Each connection has at most one turn in the line. */
+    private final Queue<Turn> line = new PriorityQueue<>(Turn.ORDER);
+
+    /** They end by themselves. */
+    private final ThreadPoolExecutor threads;
+
+    private long lastTicket;
+    private int freePlaces;
 
     /** {@code engines} makes the engine for one connection. */
-    public Handshakes(final Supplier<SSLEngine> engines, final ServiceMeter meter) {
+    public Handshakes(final Executor loop, final Supplier<SSLEngine> engines, final ServiceMeter meter) {
+        this.loop = loop;
         this.engines = engines;
         this.meter = meter;
-        final int threads = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
-        line = new ThreadPoolExecutor(
-                threads,
-                threads,
+        final int count = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+        freePlaces = PLACES_OF_A_THREAD * count;
+        threads = new ThreadPoolExecutor(
+                count,
+                count,
                 IDLE_S,
                 TimeUnit.SECONDS,
-                new PriorityBlockingQueue<>(1, Comparator.comparing(Turn.class::cast, Turn.ORDER)),
+                new LinkedBlockingQueue<>(),
                 new DaemonThreads("totemic-http-handshakes"));
-        line.allowCoreThreadTimeOut(true);
+        threads.allowCoreThreadTimeOut(true);
     }
 
-    /** Reads files. */
+    /** Reads files. Safe from any thread. */
     SSLEngine engine() {
         return engines.get();
     }
 
     /** A place at the end of the line, above zero. */
     long nextTicket() {
-        return lastTurn.incrementAndGet();
+        return ++lastTicket;
     }
 
     Attempt attemptOf(final InetAddress peer) {
@@ -136,11 +145,31 @@ public final class Handshakes {
     /** Returns what takes the step out of the line, if it still waits there. */
     Runnable inTurn(final boolean isNew, final long ticket, final Runnable step) {
         final Turn turn = new Turn(isNew, ticket, step);
-        if (!ThreadShortage.attempt("handshakes of TLS", () -> line.execute(turn))
-                && !line.getQueue().contains(turn)) {
-            // It waits for the thread of another handshake, or until its connection ends.
-            line.getQueue().add(turn);
-        }
+        line.add(turn);
+        advance();
         return () -> line.remove(turn);
+    }
+
+    private void advance() {
+        while (freePlaces > 0 && !line.isEmpty() && tryToRun(line.element().step())) {
+            line.remove();
+            freePlaces--;
+        }
+    }
+
+    /** Without a thread, the step waits for the attempt of another handshake, or until its connection ends. */
+    private boolean tryToRun(final Runnable step) {
+        final Runnable task = () -> {
+            try {
+                step.run();
+            } finally {
+                loop.execute(() -> {
+                    freePlaces++;
+                    advance();
+                });
+            }
+        };
+        return ThreadShortage.attempt("handshakes of TLS", () -> threads.execute(task))
+                || threads.getQueue().contains(task);
     }
 }

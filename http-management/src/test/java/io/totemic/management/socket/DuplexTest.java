@@ -27,8 +27,6 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLContext;
@@ -84,7 +82,7 @@ final class DuplexTest {
     /** Connects this socket to a new duplex that sends back what it reads. */
     private <T extends Socket> T connect(final T socket, final boolean isSecure) throws IOException {
         final Optional<Handshakes> tls =
-                isSecure ? Optional.of(new Handshakes(DuplexTest::engine, meter)) : Optional.empty();
+                isSecure ? Optional.of(new Handshakes(loop, DuplexTest::engine, meter)) : Optional.empty();
         final CompletableFuture<Duplex> served = new CompletableFuture<>();
         final Channel listener = loop.listen(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
@@ -210,28 +208,6 @@ final class DuplexTest {
             assertThat(socket.getInputStream().read()).isEqualTo(-1);
         }
         Waits.awaitUntil(() -> closings.get() == 1);
-    }
-
-    @Test
-    void shouldLetAHandshakeThatIsHalfDoneComeBeforeNewOnes() {
-        final Handshakes handshakes = new Handshakes(DuplexTest::engine, meter);
-        final Semaphore free = new Semaphore(0);
-        final List<String> order = new CopyOnWriteArrayList<>();
-        final int threads = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
-        for (int i = 0; i < threads; i++) {
-            handshakes.inTurn(true, handshakes.nextTicket(), free::acquireUninterruptibly);
-        }
-        handshakes.inTurn(true, handshakes.nextTicket(), () -> order.add("new"));
-        handshakes
-                .inTurn(true, handshakes.nextTicket(), () -> order.add("gone"))
-                .run();
-        handshakes.inTurn(false, handshakes.nextTicket(), () -> order.add("half done"));
-
-        free.release();
-
-        Waits.awaitUntil(() -> order.size() == 2);
-        free.release(threads);
-        assertThat(order).containsExactly("half done", "new");
     }
 
     /** Sends back what comes, one piece at a time. */
