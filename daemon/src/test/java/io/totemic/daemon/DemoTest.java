@@ -92,6 +92,7 @@ final class DemoTest {
     record Order(String item, int count) {}
 
     @Test
+    @Tag("slow")
     void shouldStartKeepersThatServeClientsAndOperators() throws Exception {
         final Path output = directory.resolve("output");
         final int port = freeTcpPorts();

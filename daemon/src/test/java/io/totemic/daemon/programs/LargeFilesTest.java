@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a node has held, it loads and stores with the same heap. */
-@Tag("full")
+@Tag("slow")
 final class LargeFilesTest {
 
     private static final int MAPS = 4;

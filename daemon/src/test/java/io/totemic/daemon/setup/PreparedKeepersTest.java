@@ -48,7 +48,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three processes run from the folders of {@code totemic setup}, and are maintained as the manual says. */
-@Tag("full")
+@Tag("slow")
 @Timeout(300)
 final class PreparedKeepersTest {
     private static final List<Integer> HOSTS = List.of(1, 2, 3);

@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** In each run of CI: no limits of time, which a busy machine would break. */
-@Tag("full")
+/** Short runs with no limits of time, which a busy machine would break. */
+@Tag("slow")
 final class QuickScenariosTest {
 
     @ParameterizedTest

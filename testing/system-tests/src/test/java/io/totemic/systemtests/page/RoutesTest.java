@@ -68,6 +68,7 @@ final class RoutesTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldAnswerAsDescribedThroughAKillAndAReturn() throws Exception {
         assertAllSucceed("");
 
