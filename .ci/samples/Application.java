@@ -53,6 +53,8 @@ public abstract class Application {
 
     public record Payment(int cents) {}
 
+    public record Transfer(String from, String to, long amount) {}
+
     public record Mail(String to) {}
 
     public record Row(long id, Mail mail) {}

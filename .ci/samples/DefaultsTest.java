@@ -15,9 +15,7 @@ import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.queue.Job;
 import io.totemic.queue.QueueSettings;
-import io.totemic.queue.Redelivery;
 import io.totemic.queue.ReplicatedQueue;
-import io.totemic.queue.Schedule;
 import io.totemic.queue.WorkQueue;
 import io.totemic.simulation.junit.LocalCluster;
 import io.totemic.simulation.junit.SimulatedTest;
@@ -27,7 +25,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -38,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * The defaults on which the samples of 0.6 rely, but which only the text around them states. The figures come from the
+ * The defaults on which the samples of 0.7 rely, but which only the text around them states. The figures come from the
  * pages of that release, so they cannot be adapted to a later build. Where a default has changed, the test takes the
  * upgrade step of the changelog.
  */
@@ -79,10 +76,10 @@ final class DefaultsTest extends Application {
     }
 
     @SimulatedTest
-    void shouldGiveUpAJobAfterItsAttemptsAndTheirPauses(SimulatedCluster cluster) {
+    void shouldRetryAJobAfterPausesThatDouble(SimulatedCluster cluster) {
         var queue = openQueues(cluster).get(0);
         List<Duration> attempts = new ArrayList<>();
-        queue.consume(1, Redelivery.RENEWING.withMaxAttempts(5), job -> {
+        queue.consume(1, job -> {
             attempts.add(cluster.now());
             throw new IOException("no route");
         });
@@ -91,8 +88,8 @@ final class DefaultsTest extends Application {
         queue.put("a");
         cluster.runFor(ofSeconds(60));
 
-        assertThat(attempts).hasSize((int) figure("develop/spring-jobs", "`max-attempts` | #"));
-        assertThat(cluster.await(queue.dead(), A_WHILE)).hasSize(1);
+        assertThat(attempts).hasSizeGreaterThan(5);
+        assertThat(cluster.await(queue.dead(), A_WHILE)).isEmpty();
         for (int i = 1; i < attempts.size(); i++) {
             Duration pause = seconds("develop/spring-jobs", "`max-backoff` | `#s`").multipliedBy(1L << (i - 1));
             assertThat(attempts.get(i).minus(attempts.get(i - 1))).isBetween(pause, pause.plus(TICKS));
@@ -100,19 +97,19 @@ final class DefaultsTest extends Application {
     }
 
     @SimulatedTest
-    void shouldEndAClaimThatIsNotRenewed(SimulatedCluster cluster) {
-        var rules = Redelivery.DEFAULT.withAckWait(ofSeconds(30));
-        var lost = claim(cluster, openQueues(cluster).get(0), rules).whenLost().toCompletableFuture();
+    void shouldGiveAHandlerNoTimeLimit(SimulatedCluster cluster) {
+        var lost = claim(cluster, openQueues(cluster).get(0)).whenLost().toCompletableFuture();
 
-        Duration claim = seconds("reference/queues", "`consume` without rules | # s");
-        assertThat(timeUntil(cluster, lost::isDone)).isBetween(claim, claim.plus(TICKS));
+        cluster.runFor(A_WHILE);
+
+        assertThat(lost).isNotDone();
     }
 
     @SimulatedTest
     void shouldLetTheJobOfALostNodeWait(SimulatedCluster cluster) {
         Duration pause = Duration.ofMinutes((long) figure("develop/spring-jobs", "`pause-after-loss` | `#m`"));
 
-        assertThat(pauseAfterLoss(cluster, Redelivery.RENEWING)).isBetween(pause, pause.plus(TICKS));
+        assertThat(pauseAfterLoss(cluster)).isBetween(pause, pause.plus(TICKS));
     }
 
     @SimulatedTest
@@ -184,9 +181,9 @@ final class DefaultsTest extends Application {
     }
 
     /** Returns a job whose handler never ends. */
-    private static Job<String> claim(SimulatedCluster cluster, WorkQueue<String> queue, Redelivery rules) {
+    private static Job<String> claim(SimulatedCluster cluster, WorkQueue<String> queue) {
         var claimed = new CompletableFuture<Job<String>>();
-        queue.consumeAsync(1, rules, job -> {
+        queue.consumeAsync(1, job -> {
             claimed.complete(job);
             return new CompletableFuture<>();
         });
@@ -194,11 +191,11 @@ final class DefaultsTest extends Application {
         return cluster.await(claimed, A_WHILE);
     }
 
-    private static Duration pauseAfterLoss(SimulatedCluster cluster, Redelivery rules) {
+    private static Duration pauseAfterLoss(SimulatedCluster cluster) {
         var queues = openQueues(cluster);
-        claim(cluster, queues.get(0), rules);
+        claim(cluster, queues.get(0));
         var again = new CompletableFuture<Job<String>>();
-        queues.get(1).consume(1, rules, again::complete);
+        queues.get(1).consume(1, again::complete);
         return timeUntil(cluster.kill(1), again::isDone);
     }
 
@@ -211,7 +208,7 @@ final class DefaultsTest extends Application {
         return ofMillis(Math.round(1000 * figure(page, phrase)));
     }
 
-    /** The number that stands for # where this page of 0.6 has this phrase. */
+    /** The number that stands for # where this page of 0.7 has this phrase. */
     private static double figure(String page, String phrase) {
         try {
             var number = Pattern.compile(Pattern.quote(phrase).replace("#", "\\E([0-9.]+)\\Q"))

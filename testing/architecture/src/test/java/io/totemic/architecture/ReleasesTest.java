@@ -40,8 +40,8 @@ final class ReleasesTest {
         final List<Released> releases = Released.since("0.5");
         for (int i = releases.size() - 1; i >= 0; i--) {
             final Released release = releases.get(i);
-            final int own =
-                    numbers(release, "/wire/Call.java", "int VERSION = (\\d+);").get(0);
+            final String file = release.version().matches("0\\.[56]") ? "/wire/Call.java" : "/clientprotocol/Call.java";
+            final int own = numbers(release, file, "int VERSION = (\\d+);").get(0);
 
             assertThat(next)
                     .as("Call.VERSION after %s; all new calls and fields of a release share one", release.version())
